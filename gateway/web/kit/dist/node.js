@@ -10809,7 +10809,7 @@ var Signals = class {
 	listeners = /* @__PURE__ */ new Set();
 	kept = [];
 	bytes = 0;
-	/** `announce` runs before listeners are called. */
+	/** `announce` runs before listeners get a message from the gateway. */
 	constructor(announce) {
 		this.announce = announce;
 	}
@@ -10868,11 +10868,11 @@ var Signals = class {
 		this.kept = this.kept.filter((signal) => signal.seat !== seat);
 		this.bytes = this.kept.reduce((sum, { text }) => sum + costOf(text.length), 0);
 	}
-	/** Voids the kept signals of all seats, because another hand or table is shown. */
+	/** Voids the kept signals of all seats, because another hand or table is shown. Listeners learn it before they see that. */
 	end() {
 		const seats = new Set(this.kept.map(({ seat }) => seat));
 		[this.kept, this.bytes] = [[], 0];
-		for (const seat of seats) this.tell({
+		for (const seat of seats) notify(this.listeners, {
 			kind: "cleared",
 			seat
 		});

@@ -1,4 +1,4 @@
-var gg = Object.defineProperty, e = (e, t, n) => () => {
+var hg = Object.defineProperty, e = (e, t, n) => () => {
 	if (n) throw n[0];
 	try {
 		return e && (t = e(e = 0)), t;
@@ -7,13 +7,13 @@ var gg = Object.defineProperty, e = (e, t, n) => () => {
 	}
 }, t = (e, t) => {
 	let n = Object.setPrototypeOf({}, null);
-	for (var r in e) gg(n, r, {
+	for (var r in e) hg(n, r, {
 		get: e[r],
 		enumerable: !0
 	});
-	return t & 1 || gg(n, Symbol.toStringTag, { value: "Module" }), t & 2 ? n : Object.preventExtensions(n);
-}, R, i = e((() => {
-	R = /* @__PURE__ */ function(e) {
+	return t & 1 || hg(n, Symbol.toStringTag, { value: "Module" }), t & 2 ? n : Object.preventExtensions(n);
+}, z, i = e((() => {
+	z = /* @__PURE__ */ function(e) {
 		return e[e.OK = 0] = "OK", e[e.INTERNAL = 1] = "INTERNAL", e[e.BAD_FRAME = 2] = "BAD_FRAME", e[e.FRAME_TOO_LONG = 3] = "FRAME_TOO_LONG", e[e.VERSION_UNSUPPORTED = 4] = "VERSION_UNSUPPORTED", e[e.HANDSHAKE_TIMEOUT = 5] = "HANDSHAKE_TIMEOUT", e[e.IDLE_TIMEOUT = 6] = "IDLE_TIMEOUT", e[e.TOO_SLOW = 7] = "TOO_SLOW", e[e.SHUTTING_DOWN = 8] = "SHUTTING_DOWN", e[e.SERVER_FULL = 9] = "SERVER_FULL", e[e.BAD_REQUEST = 20] = "BAD_REQUEST", e[e.UNKNOWN_METHOD = 21] = "UNKNOWN_METHOD", e[e.NOT_LOGGED_IN = 22] = "NOT_LOGGED_IN", e[e.ALREADY_LOGGED_IN = 23] = "ALREADY_LOGGED_IN", e[e.TOKEN_INVALID = 24] = "TOKEN_INVALID", e[e.TOKEN_EXPIRED = 25] = "TOKEN_EXPIRED", e[e.SUPERSEDED = 26] = "SUPERSEDED", e[e.BUSY = 27] = "BUSY", e[e.OUTCOME_UNKNOWN = 28] = "OUTCOME_UNKNOWN", e[e.NOT_SENT = 29] = "NOT_SENT", e[e.NOT_LEADER = 30] = "NOT_LEADER", e[e.MOVED = 31] = "MOVED", e[e.NOT_FOUND = 32] = "NOT_FOUND", e[e.UNAVAILABLE = 33] = "UNAVAILABLE", e[e.SESSION_FORGOTTEN = 34] = "SESSION_FORGOTTEN", e[e.TOO_OFTEN = 35] = "TOO_OFTEN", e[e.LOGGED_OUT = 36] = "LOGGED_OUT", e[e.LEVEL_LOW = 37] = "LEVEL_LOW", e[e.QUEUE_UNKNOWN = 40] = "QUEUE_UNKNOWN", e[e.ALREADY_QUEUED = 41] = "ALREADY_QUEUED", e[e.AT_TABLE = 42] = "AT_TABLE", e[e.NO_TICKET = 43] = "NO_TICKET", e[e.QUEUE_FULL = 44] = "QUEUE_FULL", e[e.STAKE_UNKNOWN = 45] = "STAKE_UNKNOWN", e[e.HANDS_UNKNOWN = 46] = "HANDS_UNKNOWN", e[e.WAS_AWAY = 47] = "WAS_AWAY", e[e.QUEUE_CLOSED = 48] = "QUEUE_CLOSED", e[e.POINTS_LOW = 49] = "POINTS_LOW", e[e.ROOM_UNKNOWN = 80] = "ROOM_UNKNOWN", e[e.ROOM_FULL = 81] = "ROOM_FULL", e[e.IN_ROOM = 82] = "IN_ROOM", e[e.NO_ROOM = 83] = "NO_ROOM", e[e.NOT_HOST = 84] = "NOT_HOST", e[e.ROOM_UNREADY = 85] = "ROOM_UNREADY", e[e.ROOM_CHANGED = 86] = "ROOM_CHANGED", e[e.ROOM_TRIES = 87] = "ROOM_TRIES", e[e.KICKED = 88] = "KICKED", e[e.PARTY_ENDED = 89] = "PARTY_ENDED", e[e.ROOM_GONE = 140] = "ROOM_GONE", e[e.ROOM_LIST_FULL = 141] = "ROOM_LIST_FULL", e[e.MAINTENANCE = 110] = "MAINTENANCE", e[e.BARRED = 111] = "BARRED", e[e.NAME_TAKEN = 50] = "NAME_TAKEN", e[e.NAME_INVALID = 51] = "NAME_INVALID", e[e.PASSWORD_WEAK = 52] = "PASSWORD_WEAK", e[e.LOGIN_WRONG = 53] = "LOGIN_WRONG", e[e.HAS_ACCOUNT = 54] = "HAS_ACCOUNT", e[e.NO_ACCOUNT = 55] = "NO_ACCOUNT", e[e.BANNED = 56] = "BANNED", e[e.BOTS_FULL = 57] = "BOTS_FULL", e[e.TABLE_GONE = 60] = "TABLE_GONE", e[e.TABLE_UNAVAILABLE = 61] = "TABLE_UNAVAILABLE", e[e.NOT_SEATED = 62] = "NOT_SEATED", e[e.NUMBER_REUSED = 63] = "NUMBER_REUSED", e[e.ALREADY_DECIDED = 64] = "ALREADY_DECIDED", e[e.NUMBER_GAP = 65] = "NUMBER_GAP", e[e.PROMPT_UNKNOWN = 66] = "PROMPT_UNKNOWN", e[e.PROMPT_GONE = 67] = "PROMPT_GONE", e[e.RESUME_INVALID = 68] = "RESUME_INVALID", e[e.MOVE_IN_FLIGHT = 69] = "MOVE_IN_FLIGHT", e[e.MOVE_MALFORMED = 70] = "MOVE_MALFORMED", e[e.NOT_OFFERED = 71] = "NOT_OFFERED", e[e.TILE_NOT_HELD = 72] = "TILE_NOT_HELD", e[e.MUST_DISCARD_VOID = 73] = "MUST_DISCARD_VOID", e[e.SETTLEMENT_DELAYED = 74] = "SETTLEMENT_DELAYED", e[e.RULES_INVALID = 75] = "RULES_INVALID", e[e.NOT_OVER = 76] = "NOT_OVER", e[e.NOT_PRACTICE = 77] = "NOT_PRACTICE", e[e.RECORD_INVALID = 78] = "RECORD_INVALID", e[e.TABLE_FULL = 79] = "TABLE_FULL", e[e.MUTED = 90] = "MUTED", e[e.FRIENDS_FULL = 91] = "FRIENDS_FULL", e[e.MATCHES_FULL = 130] = "MATCHES_FULL", e[e.MATCHES_ADDRESS_FULL = 131] = "MATCHES_ADDRESS_FULL", e[e.MATCHES_CLUSTER_FULL = 132] = "MATCHES_CLUSTER_FULL", e[e.CHALLENGE_GONE = 133] = "CHALLENGE_GONE", e[e.CHALLENGES_FULL = 134] = "CHALLENGES_FULL", e[e.APP_REFUSED = 120] = "APP_REFUSED", e[e.INVENTORY_CHANGED = 121] = "INVENTORY_CHANGED", e;
 	}({});
 }));
@@ -762,11 +762,11 @@ function ft(e, t) {
 		edition: function(e) {
 			switch (e.syntax) {
 				case "":
-				case "proto2": return Et;
-				case "proto3": return en;
+				case "proto2": return Tt;
+				case "proto3": return Et;
 				case "editions":
-					if (e.edition === tn) return yn;
-					if (e.edition in bn) return e.edition;
+					if (e.edition === en) return vn;
+					if (e.edition in yn) return e.edition;
 					throw Error(`${e.name}: unsupported edition`);
 				default: throw Error(`${e.name}: unsupported syntax "${e.syntax}"`);
 			}
@@ -791,7 +791,7 @@ function ft(e, t) {
 			return r.get(e);
 		},
 		add(e) {
-			v(e.proto.options?.mapEntry === !0), r.set(e.typeName, e);
+			y(e.proto.options?.mapEntry === !0), r.set(e.typeName, e);
 		}
 	};
 	for (let r of e.enumType) ht(r, n, void 0, t);
@@ -834,7 +834,7 @@ function mt(e, t, n) {
 		};
 	}(t, e)), i = /* @__PURE__ */ new Set();
 	for (let a of e.proto.field) {
-		let o = Ct(a, r), s = yt(a, e, t, o, n);
+		let o = St(a, r), s = yt(a, e, t, o, n);
 		e.fields.push(s), e.field[s.localName] = s, o === void 0 ? e.members.push(s) : (o.fields.push(s), i.has(o) || (i.add(o), e.members.push(o)));
 	}
 	for (let t of r.filter((e) => i.has(e))) e.oneofs.push(t);
@@ -866,7 +866,7 @@ function ht(e, t, n, r) {
 			return `enum ${this.typeName}`;
 		}
 	};
-	c.open = _n == Tt("enumType", {
+	c.open = gn == wt("enumType", {
 		proto: c.proto,
 		parent: c.parent ?? c.file
 	}), r.add(c);
@@ -935,8 +935,8 @@ function _t(e, t, n) {
 function vt(e, t, n) {
 	let r;
 	r = e.clientStreaming && e.serverStreaming ? "bidi_streaming" : e.clientStreaming ? "client_streaming" : e.serverStreaming ? "server_streaming" : "unary";
-	let i = n.getMessage(St(e.inputType)), a = n.getMessage(St(e.outputType));
-	v(i, `invalid MethodDescriptorProto: input_type ${e.inputType} not found`), v(a, `invalid MethodDescriptorProto: output_type ${e.inputType} not found`);
+	let i = n.getMessage(v(e.inputType)), a = n.getMessage(v(e.outputType));
+	y(i, `invalid MethodDescriptorProto: input_type ${e.inputType} not found`), y(a, `invalid MethodDescriptorProto: output_type ${e.inputType} not found`);
 	let s = e.name;
 	return {
 		kind: "rpc",
@@ -948,7 +948,7 @@ function vt(e, t, n) {
 		methodKind: r,
 		input: i,
 		output: a,
-		idempotency: e.options?.idempotencyLevel ?? dn,
+		idempotency: e.options?.idempotencyLevel ?? un,
 		toString() {
 			return `rpc ${t.typeName}.${s}`;
 		}
@@ -965,16 +965,16 @@ function yt(e, t, n, r, i) {
 		message: void 0,
 		enum: void 0,
 		presence: function(e, t, n, r) {
-			if (e.label == ln) return mn;
 			if (e.label == cn) return pn;
-			if (t || e.proto3Optional || n) return fn;
-			let i = Tt("fieldPresence", {
+			if (e.label == sn) return fn;
+			if (t || e.proto3Optional || n) return dn;
+			let i = wt("fieldPresence", {
 				proto: e,
 				parent: r
 			});
-			return i == pn && (e.type == an || e.type == rn) ? fn : i;
+			return i == fn && (e.type == rn || e.type == nn) ? dn : i;
 		}(e, r, s, t),
-		utf8Validation: vn == Tt("utf8Validation", {
+		utf8Validation: _n == wt("utf8Validation", {
 			proto: e,
 			parent: t
 		}),
@@ -989,11 +989,11 @@ function yt(e, t, n, r, i) {
 	if (s) {
 		let r = t.kind == "file" ? t : t.file, i = t.kind == "file" ? void 0 : t, a = xt(e, i, r);
 		c.kind = "extension", c.file = r, c.parent = i, c.oneof = void 0, c.typeName = a, c.jsonName = `[${a}]`, l = () => `extension ${a}`;
-		let o = n.getMessage(St(e.extendee));
-		v(o, `invalid FieldDescriptorProto: extendee ${e.extendee} not found`), c.extendee = o;
+		let o = n.getMessage(v(e.extendee));
+		y(o, `invalid FieldDescriptorProto: extendee ${e.extendee} not found`), c.extendee = o;
 	} else {
 		let n = t;
-		v(n.kind == "message"), c.parent = n, c.oneof = r, c.localName = r ? a(e.name) : o(a(e.name)), c.jsonName = e.jsonName, l = () => `field ${n.typeName}.${e.name}`;
+		y(n.kind == "message"), c.parent = n, c.oneof = r, c.localName = r ? a(e.name) : o(a(e.name)), c.jsonName = e.jsonName, l = () => `field ${n.typeName}.${e.name}`;
 	}
 	Object.defineProperty(c, "toString", {
 		value: l,
@@ -1002,13 +1002,13 @@ function yt(e, t, n, r, i) {
 		configurable: !0
 	});
 	let u = e.label, d = e.type, f = e.options?.jstype;
-	if (u === cn) {
-		let r = d == an ? i?.get(St(e.typeName)) : void 0;
+	if (u === sn) {
+		let r = d == rn ? i?.get(v(e.typeName)) : void 0;
 		if (r) {
 			c.fieldKind = "map";
 			let { key: e, value: t } = function(e) {
 				let t = e.fields.find((e) => e.number === 1), n = e.fields.find((e) => e.number === 2);
-				return v(t && t.fieldKind == "scalar" && t.scalar != m.BYTES && t.scalar != m.FLOAT && t.scalar != m.DOUBLE && n && n.fieldKind != "list" && n.fieldKind != "map"), {
+				return y(t && t.fieldKind == "scalar" && t.scalar != m.BYTES && t.scalar != m.FLOAT && t.scalar != m.DOUBLE && n && n.fieldKind != "list" && n.fieldKind != "map"), {
 					key: t,
 					value: n
 				};
@@ -1016,41 +1016,41 @@ function yt(e, t, n, r, i) {
 			return c.mapKey = e.scalar, c.mapKind = t.fieldKind, c.message = t.message, c.delimitedEncoding = !1, c.enum = t.enum, c.scalar = t.scalar, c;
 		}
 		switch (c.fieldKind = "list", d) {
-			case an:
 			case rn:
-				c.listKind = "message", c.message = n.getMessage(St(e.typeName)), v(c.message), c.delimitedEncoding = wt(e, t);
+			case nn:
+				c.listKind = "message", c.message = n.getMessage(v(e.typeName)), y(c.message), c.delimitedEncoding = Ct(e, t);
 				break;
-			case sn:
-				c.listKind = "enum", c.enum = n.getEnum(St(e.typeName)), v(c.enum);
+			case on:
+				c.listKind = "enum", c.enum = n.getEnum(v(e.typeName)), y(c.enum);
 				break;
-			default: c.listKind = "scalar", c.scalar = d, c.longAsString = f == un;
+			default: c.listKind = "scalar", c.scalar = d, c.longAsString = f == ln;
 		}
 		return c.packed = function(e, t) {
-			if (e.label != cn) return !1;
+			if (e.label != sn) return !1;
 			switch (e.type) {
+				case tn:
+				case an:
 				case nn:
-				case on:
-				case rn:
-				case an: return !1;
+				case rn: return !1;
 			}
 			let n = e.options;
-			return n && fe(n, "packed") ? n.packed : hn == Tt("repeatedFieldEncoding", {
+			return n && fe(n, "packed") ? n.packed : mn == wt("repeatedFieldEncoding", {
 				proto: e,
 				parent: t
 			});
 		}(e, t), c;
 	}
 	switch (d) {
-		case an:
 		case rn:
-			c.fieldKind = "message", c.message = n.getMessage(St(e.typeName)), v(c.message, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.delimitedEncoding = wt(e, t), c.getDefaultValue = () => void 0;
+		case nn:
+			c.fieldKind = "message", c.message = n.getMessage(v(e.typeName)), y(c.message, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.delimitedEncoding = Ct(e, t), c.getDefaultValue = () => void 0;
 			break;
-		case sn: {
-			let t = n.getEnum(St(e.typeName));
-			v(t !== void 0, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.fieldKind = "enum", c.enum = n.getEnum(St(e.typeName)), c.getDefaultValue = () => fe(e, "defaultValue") ? ve(t, e.defaultValue) : void 0;
+		case on: {
+			let t = n.getEnum(v(e.typeName));
+			y(t !== void 0, `invalid FieldDescriptorProto: type_name ${e.typeName} not found`), c.fieldKind = "enum", c.enum = n.getEnum(v(e.typeName)), c.getDefaultValue = () => fe(e, "defaultValue") ? ve(t, e.defaultValue) : void 0;
 			break;
 		}
-		default: c.fieldKind = "scalar", c.scalar = d, c.longAsString = f == un, c.getDefaultValue = () => fe(e, "defaultValue") ? ye(d, e.defaultValue) : void 0;
+		default: c.fieldKind = "scalar", c.scalar = d, c.longAsString = f == ln, c.getDefaultValue = () => fe(e, "defaultValue") ? ye(d, e.defaultValue) : void 0;
 	}
 	return c;
 }
@@ -1069,39 +1069,39 @@ function bt(e) {
 function xt(e, t, n) {
 	return t ? `${t.typeName}.${e.name}` : n.proto.package.length > 0 ? `${n.proto.package}.${e.name}` : `${e.name}`;
 }
-function St(e) {
+function v(e) {
 	return e.startsWith(".") ? e.substring(1) : e;
 }
-function Ct(e, t) {
+function St(e, t) {
 	if (!fe(e, "oneofIndex") || e.proto3Optional) return;
 	let n = t[e.oneofIndex];
-	return v(n, `invalid FieldDescriptorProto: oneof #${e.oneofIndex} for field #${e.number} not found`), n;
+	return y(n, `invalid FieldDescriptorProto: oneof #${e.oneofIndex} for field #${e.number} not found`), n;
 }
-function wt(e, t) {
-	return e.type == rn || gn == Tt("messageEncoding", {
+function Ct(e, t) {
+	return e.type == nn || hn == wt("messageEncoding", {
 		proto: e,
 		parent: t
 	});
 }
-function Tt(e, t) {
+function wt(e, t) {
 	let n = t.proto.options?.features;
 	if (n) {
 		let t = n[e];
 		if (t != 0) return t;
 	}
 	if ("kind" in t) {
-		if (t.kind == "message") return Tt(e, t.parent ?? t.file);
-		let n = bn[t.edition];
+		if (t.kind == "message") return wt(e, t.parent ?? t.file);
+		let n = yn[t.edition];
 		if (!n) throw Error(`feature default for edition ${t.edition} not found`);
 		return n[e];
 	}
-	return Tt(e, t.parent);
+	return wt(e, t.parent);
 }
-function v(e, t) {
+function y(e, t) {
 	if (!e) throw Error(t);
 }
-var Et, en, tn, nn, rn, an, on, sn, cn, ln, un, dn, fn, pn, mn, hn, gn, _n, vn, yn, bn, xn = e((() => {
-	h(), xe(), he(), c(), ut(), Et = 998, en = 999, tn = 9999, nn = 9, rn = 10, an = 11, on = 12, sn = 14, cn = 3, ln = 2, un = 1, dn = 0, fn = 1, pn = 2, mn = 3, hn = 1, gn = 2, _n = 1, vn = 2, yn = 1002, bn = {
+var Tt, Et, en, tn, nn, rn, an, on, sn, cn, ln, un, dn, fn, pn, mn, hn, gn, _n, vn, yn, bn = e((() => {
+	h(), xe(), he(), c(), ut(), Tt = 998, Et = 999, en = 9999, tn = 9, nn = 10, rn = 11, an = 12, on = 14, sn = 3, cn = 2, ln = 1, un = 0, dn = 1, fn = 2, pn = 3, mn = 1, hn = 2, gn = 1, _n = 2, vn = 1002, yn = {
 		998: {
 			fieldPresence: 1,
 			enumType: 2,
@@ -1159,21 +1159,21 @@ var Et, en, tn, nn, rn, an, on, sn, cn, ln, un, dn, fn, pn, mn, hn, gn, _n, vn, 
 		}
 	};
 }));
-function Sn(e) {
+function xn(e) {
 	return Object.assign(Object.create({ visibility: 0 }), {
 		$typeName: "google.protobuf.DescriptorProto",
 		name: e.name,
-		field: e.field?.map(Cn) ?? [],
+		field: e.field?.map(Sn) ?? [],
 		extension: [],
-		nestedType: e.nestedType?.map(Sn) ?? [],
-		enumType: e.enumType?.map(wn) ?? [],
+		nestedType: e.nestedType?.map(xn) ?? [],
+		enumType: e.enumType?.map(Cn) ?? [],
 		extensionRange: e.extensionRange?.map((e) => Object.assign({ $typeName: "google.protobuf.DescriptorProto.ExtensionRange" }, e)) ?? [],
 		oneofDecl: [],
 		reservedRange: [],
 		reservedName: []
 	});
 }
-function Cn(e) {
+function Sn(e) {
 	var t;
 	return Object.assign(Object.create({
 		label: 1,
@@ -1199,7 +1199,7 @@ function Cn(e) {
 		uninterpretedOption: []
 	}))) : void 0 }));
 }
-function wn(e) {
+function Cn(e) {
 	return Object.assign(Object.create({ visibility: 0 }), {
 		$typeName: "google.protobuf.EnumDescriptorProto",
 		name: e.name,
@@ -1208,27 +1208,27 @@ function wn(e) {
 		value: e.value.map((e) => Object.assign({ $typeName: "google.protobuf.EnumValueDescriptorProto" }, e))
 	});
 }
-var Tn = e((() => {
-	_e(), xn();
-})), En = e((() => {
+var wn = e((() => {
+	_e(), bn();
+})), Tn = e((() => {
 	he();
-})), er, tr, nr, rr = e((() => {
-	er = Uint8Array.prototype.setFromBase64;
-})), ir, ar = e((() => {
-	ir = class extends Error {
+})), En, er, tr, nr = e((() => {
+	En = Uint8Array.prototype.setFromBase64;
+})), rr, ir = e((() => {
+	rr = class extends Error {
 		constructor(e, t, n = "FieldValueInvalidError") {
 			super(t), this.name = n, this.field = () => e;
 		}
 	};
 }));
-function or(e, t) {
+function ar(e, t) {
 	return typeof e == "object" && e && "$typeName" in e && typeof e.$typeName == "string" ? t === void 0 || t.typeName === e.$typeName : !1;
 }
-function sr(e) {
+function or(e) {
 	return typeof e == "object" && !!e && !Array.isArray(e);
 }
-function cr(e, t) {
-	if (sr(e) && g in e && "add" in e && "field" in e && typeof e.field == "function") {
+function sr(e, t) {
+	if (or(e) && g in e && "add" in e && "field" in e && typeof e.field == "function") {
 		if (t !== void 0) {
 			let n = e.field();
 			return t.listKind == n.listKind && t.scalar === n.scalar && t.message?.typeName === n.message?.typeName && t.enum?.typeName === n.enum?.typeName;
@@ -1237,8 +1237,8 @@ function cr(e, t) {
 	}
 	return !1;
 }
-function lr(e, t) {
-	if (sr(e) && g in e && "has" in e && "field" in e && typeof e.field == "function") {
+function cr(e, t) {
+	if (or(e) && g in e && "has" in e && "field" in e && typeof e.field == "function") {
 		if (t !== void 0) {
 			let n = e.field();
 			return t.mapKey === n.mapKey && t.mapKind == n.mapKind && t.scalar === n.scalar && t.message?.typeName === n.message?.typeName && t.enum?.typeName === n.enum?.typeName;
@@ -1247,21 +1247,21 @@ function lr(e, t) {
 	}
 	return !1;
 }
-function ur(e, t) {
-	return sr(e) && g in e && "desc" in e && sr(e.desc) && e.desc.kind === "message" && (t === void 0 || e.desc.typeName == t.typeName);
+function lr(e, t) {
+	return or(e) && g in e && "desc" in e && or(e.desc) && e.desc.kind === "message" && (t === void 0 || e.desc.typeName == t.typeName);
 }
-var dr = e((() => {
+var ur = e((() => {
 	he();
 }));
-function fr(e) {
+function dr(e) {
 	let t = e.fields[0];
-	return pr(e.typeName) && t !== void 0 && t.fieldKind == "scalar" && t.name == "value" && t.number == 1;
+	return fr(e.typeName) && t !== void 0 && t.fieldKind == "scalar" && t.name == "value" && t.number == 1;
 }
-function pr(e) {
-	return mr.has(e);
+function fr(e) {
+	return pr.has(e);
 }
-var mr, hr = e((() => {
-	mr = /*@__PURE__*/ new Set([
+var pr, mr = e((() => {
+	pr = /*@__PURE__*/ new Set([
 		"google.protobuf.DoubleValue",
 		"google.protobuf.FloatValue",
 		"google.protobuf.Int64Value",
@@ -1273,60 +1273,60 @@ var mr, hr = e((() => {
 		"google.protobuf.BytesValue"
 	]);
 }));
-function y(e, t) {
-	return or(t, e) ? t : gr(e)(t);
+function b(e, t) {
+	return ar(t, e) ? t : hr(e)(t);
 }
-function gr(e) {
-	let t = wr.get(e);
+function hr(e) {
+	let t = Cr.get(e);
 	return t === void 0 && (t = function(e) {
 		let t = e.typeName, { properties: n, prototype: r } = function(e) {
 			let t = [], n = {}, r = function(e) {
 				switch (e.file.edition) {
-					case xr: return !1;
-					case Sr: return !0;
-					default: return e.fields.some((e) => e.presence != Cr && e.fieldKind != "message" && !e.oneof);
+					case br: return !1;
+					case xr: return !0;
+					default: return e.fields.some((e) => e.presence != Sr && e.fieldKind != "message" && !e.oneof);
 				}
 			}(e);
 			for (let i of e.members) {
 				let e = i.localName;
 				if (i.kind == "oneof") t.push({
 					name: e,
-					kind: ti,
+					kind: ei,
 					constant: void 0,
-					convert: _r(i)
+					convert: gr(i)
 				});
 				else switch (i.fieldKind) {
 					case "message":
 						t.push({
 							name: e,
-							kind: Tr,
+							kind: wr,
 							constant: void 0,
-							convert: vr(i)
+							convert: _r(i)
 						});
 						break;
 					case "list":
 						t.push({
 							name: e,
-							kind: Er,
+							kind: Tr,
 							constant: void 0,
-							convert: i.listKind == "message" ? vr(i) ?? ((e) => e) : i.scalar == m.BYTES ? yr : void 0
+							convert: i.listKind == "message" ? _r(i) ?? ((e) => e) : i.scalar == m.BYTES ? vr : void 0
 						});
 						break;
 					case "map":
 						t.push({
 							name: e,
-							kind: ei,
+							kind: Er,
 							constant: void 0,
-							convert: i.mapKind == "message" ? vr(i) ?? ((e) => e) : i.scalar == m.BYTES ? yr : void 0
+							convert: i.mapKind == "message" ? _r(i) ?? ((e) => e) : i.scalar == m.BYTES ? vr : void 0
 						});
 						break;
 					default: {
-						let a = br(i);
+						let a = yr(i);
 						t.push({
 							name: e,
-							kind: Tr,
-							constant: i.presence == Cr ? a : void 0,
-							convert: i.fieldKind == "scalar" && i.scalar == m.BYTES ? yr : void 0
+							kind: wr,
+							constant: i.presence == Sr ? a : void 0,
+							convert: i.fieldKind == "scalar" && i.scalar == m.BYTES ? vr : void 0
 						}), r && (n[e] = a);
 					}
 				}
@@ -1342,21 +1342,21 @@ function gr(e) {
 			for (let t = 0; t < n.length; t++) {
 				let r = n[t], a = r.name, o = e?.[a];
 				switch (r.kind) {
-					case Tr:
+					case wr:
 						o == null ? r.constant !== void 0 && (i[a] = r.constant) : i[a] = r.convert === void 0 ? o : r.convert(o);
 						break;
-					case Er:
+					case Tr:
 						i[a] = r.convert !== void 0 && Array.isArray(o) ? o.map(r.convert) : o ?? [];
 						break;
-					case ei:
-						if (r.convert === void 0 || !sr(o)) i[a] = o ?? {};
+					case Er:
+						if (r.convert === void 0 || !or(o)) i[a] = o ?? {};
 						else {
 							let e = {}, t = Object.keys(o);
 							for (let n = 0; n < t.length; n++) pe(e, t[n], r.convert(o[t[n]]));
 							i[a] = e;
 						}
 						break;
-					case ti:
+					case ei:
 						if (o?.case != null) {
 							let e = r.convert.get(o.case);
 							if (e !== void 0) {
@@ -1372,42 +1372,42 @@ function gr(e) {
 			}
 			return i;
 		};
-	}(e), wr.set(e, t)), t;
+	}(e), Cr.set(e, t)), t;
 }
-function _r(e) {
+function gr(e) {
 	let t = /* @__PURE__ */ new Map();
 	for (let n of e.fields) {
 		let e;
-		n.fieldKind == "message" ? e = vr(n) : n.fieldKind == "scalar" && n.scalar == m.BYTES && (e = yr), t.set(n.localName, e ?? ((e) => e));
+		n.fieldKind == "message" ? e = _r(n) : n.fieldKind == "scalar" && n.scalar == m.BYTES && (e = vr), t.set(n.localName, e ?? ((e) => e));
 	}
 	return t;
 }
-function vr(e) {
-	if (e.fieldKind == "message" && !e.oneof && fr(e.message)) return e.message.fields[0].scalar == m.BYTES ? yr : void 0;
+function _r(e) {
+	if (e.fieldKind == "message" && !e.oneof && dr(e.message)) return e.message.fields[0].scalar == m.BYTES ? vr : void 0;
 	if (e.message.typeName == "google.protobuf.Struct" && e.parent.typeName !== "google.protobuf.Value") return;
 	let t = e.message, n;
-	return (e) => !sr(e) || or(e, t) ? e : (n ??= gr(t), n(e));
+	return (e) => !or(e) || ar(e, t) ? e : (n ??= hr(t), n(e));
 }
-function yr(e) {
+function vr(e) {
 	return Array.isArray(e) ? new Uint8Array(e) : e;
 }
-function br(e) {
+function yr(e) {
 	let t = e.getDefaultValue();
 	return t === void 0 ? e.fieldKind == "scalar" ? ce(e.scalar, e.longAsString) : e.enum.values[0].number : e.fieldKind == "scalar" && e.longAsString ? t.toString() : t;
 }
-var xr, Sr, Cr, wr, Tr, Er, ei, ti, ni = e((() => {
-	h(), ue(), dr(), he(), hr(), xr = 999, Sr = 998, Cr = 2, wr = /* @__PURE__ */ new WeakMap(), Tr = 0, Er = 1, ei = 2, ti = 3;
+var br, xr, Sr, Cr, wr, Tr, Er, ei, ti = e((() => {
+	h(), ue(), ur(), he(), mr(), br = 999, xr = 998, Sr = 2, Cr = /* @__PURE__ */ new WeakMap(), wr = 0, Tr = 1, Er = 2, ei = 3;
 }));
-function ri(e) {
+function ni(e) {
 	if (e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value") return {
-		toMessage: (e) => ii(e),
-		toLocal: (e) => ai(e)
+		toMessage: (e) => ri(e),
+		toLocal: (e) => ii(e)
 	};
-	if (e.fieldKind == "message" && !e.oneof && fr(e.message)) {
+	if (e.fieldKind == "message" && !e.oneof && dr(e.message)) {
 		let t = e.message, n = t.fields[0].localName;
 		return {
 			toMessage: (e) => {
-				let r = y(t);
+				let r = b(t);
 				return e !== void 0 && (r[n] = e), r;
 			},
 			toLocal: (e) => e[n]
@@ -1415,33 +1415,33 @@ function ri(e) {
 	}
 	let t = e.message;
 	return {
-		toMessage: (e) => e === void 0 ? y(t) : e,
+		toMessage: (e) => e === void 0 ? b(t) : e,
 		toLocal: (e) => e
 	};
 }
-function ii(e) {
+function ri(e) {
 	let t = {
 		$typeName: "google.protobuf.Struct",
 		fields: {}
 	};
-	if (sr(e)) for (let n of Object.keys(e)) pe(t.fields, n, si(e[n]));
+	if (or(e)) for (let n of Object.keys(e)) pe(t.fields, n, oi(e[n]));
+	return t;
+}
+function ii(e) {
+	let t = {};
+	for (let n of Object.keys(e.fields)) pe(t, n, ai(e.fields[n]));
 	return t;
 }
 function ai(e) {
-	let t = {};
-	for (let n of Object.keys(e.fields)) pe(t, n, oi(e.fields[n]));
-	return t;
-}
-function oi(e) {
 	switch (e.kind.case) {
-		case "structValue": return ai(e.kind.value);
-		case "listValue": return e.kind.value.values.map(oi);
+		case "structValue": return ii(e.kind.value);
+		case "listValue": return e.kind.value.values.map(ai);
 		case "nullValue":
 		case void 0: return null;
 		default: return e.kind.value;
 	}
 }
-function si(e) {
+function oi(e) {
 	let t = {
 		$typeName: "google.protobuf.Value",
 		kind: { case: void 0 }
@@ -1467,37 +1467,37 @@ function si(e) {
 			break;
 		case "object": if (e === null) t.kind = {
 			case: "nullValue",
-			value: ci
+			value: si
 		};
 		else if (Array.isArray(e)) {
 			let n = {
 				$typeName: "google.protobuf.ListValue",
 				values: []
 			};
-			if (Array.isArray(e)) for (let t of e) n.values.push(si(t));
+			if (Array.isArray(e)) for (let t of e) n.values.push(oi(t));
 			t.kind = {
 				case: "listValue",
 				value: n
 			};
 		} else t.kind = {
 			case: "structValue",
-			value: ii(e)
+			value: ri(e)
 		};
 	}
 	return t;
 }
-var ci, li = e((() => {
-	ni(), dr(), he(), hr(), ci = 0;
+var si, ci = e((() => {
+	ti(), ur(), he(), mr(), si = 0;
 }));
-function b(e, t, n) {
+function x(e, t, n) {
 	let r = new rt();
-	return ui(e)(r, n ? Object.assign(Object.assign({}, bi), n) : bi, t), r.finish();
+	return li(e)(r, n ? Object.assign(Object.assign({}, yi), n) : yi, t), r.finish();
 }
-function ui(e) {
-	let t = xi.get(e);
+function li(e) {
+	let t = bi.get(e);
 	return t === void 0 && (t = function(e) {
 		let t = e.typeName, n = e.fields.concat().sort((e, t) => e.number - t.number), r = n[0], i = [], a = (e, n, a) => {
-			if (a.$typeName !== t && r !== void 0) throw new ir(r, `cannot use ${r} with message ${a.$typeName}`, "ForeignFieldError");
+			if (a.$typeName !== t && r !== void 0) throw new rr(r, `cannot use ${r} with message ${a.$typeName}`, "ForeignFieldError");
 			for (let t = 0; t < i.length; t++) i[t](e, n, a);
 			let o = a.$unknown;
 			if (o !== void 0 && n.writeUnknownFields) for (let t = 0; t < o.length; t++) {
@@ -1505,32 +1505,32 @@ function ui(e) {
 				e.tag(n, r).raw(i);
 			}
 		};
-		xi.set(e, a);
-		for (let e of n) i.push(di(e));
+		bi.set(e, a);
+		for (let e of n) i.push(ui(e));
 		return a;
 	}(e)), t;
 }
-function di(e) {
+function ui(e) {
 	switch (e.fieldKind) {
 		case "message":
 		case "scalar":
-		case "enum": return fi(e);
-		case "list": return pi(e);
-		case "map": return mi(e);
+		case "enum": return di(e);
+		case "list": return fi(e);
+		case "map": return pi(e);
 	}
 }
-function fi(e) {
+function di(e) {
 	let t = function(e) {
 		switch (e.fieldKind) {
 			case "message": {
-				let { toMessage: t } = ri(e), n = gi(e);
+				let { toMessage: t } = ni(e), n = hi(e);
 				return (e, r, i) => {
 					n(e, r, t(i));
 				};
 			}
 			case "scalar":
 			case "enum": {
-				let t = e.fieldKind == "enum" ? m.INT32 : e.scalar, n = e.number, r = _i(t), i = hi(t, e.parent.typeName, e.name);
+				let t = e.fieldKind == "enum" ? m.INT32 : e.scalar, n = e.number, r = gi(t), i = mi(t, e.parent.typeName, e.name);
 				return (e, t, a) => {
 					e.tag(n, r), i(e, a);
 				};
@@ -1544,8 +1544,8 @@ function fi(e) {
 			o.case === n && t(e, i, o.value);
 		};
 	}
-	if (e.presence != vi) {
-		let r = e.presence == yi ? `cannot encode ${e} to binary: required field not set` : void 0;
+	if (e.presence != _i) {
+		let r = e.presence == vi ? `cannot encode ${e} to binary: required field not set` : void 0;
 		return (e, i, a) => {
 			let o = a[n];
 			if (o !== void 0 && Object.prototype.hasOwnProperty.call(a, n)) t(e, i, o);
@@ -1583,11 +1583,11 @@ function fi(e) {
 		};
 	}
 }
-function pi(e) {
+function fi(e) {
 	let t = e.localName, n = e.number;
 	switch (e.listKind) {
 		case "message": {
-			let { toMessage: n } = ri(e), r = gi(e);
+			let { toMessage: n } = ni(e), r = hi(e);
 			return (e, i, a) => {
 				let o = a[t];
 				for (let t = 0; t < o.length; t++) r(e, i, n(o[t]));
@@ -1595,7 +1595,7 @@ function pi(e) {
 		}
 		case "scalar":
 		case "enum": {
-			let r = e.listKind == "enum" ? m.INT32 : e.scalar, i = hi(r, e.parent.typeName, e.name);
+			let r = e.listKind == "enum" ? m.INT32 : e.scalar, i = mi(r, e.parent.typeName, e.name);
 			if (e.packed) return (e, r, a) => {
 				let o = a[t];
 				if (o.length != 0) {
@@ -1604,7 +1604,7 @@ function pi(e) {
 					e.join();
 				}
 			};
-			let a = _i(r);
+			let a = gi(r);
 			return (e, r, o) => {
 				let s = o[t];
 				for (let t = 0; t < s.length; t++) e.tag(n, a), i(e, s[t]);
@@ -1612,9 +1612,9 @@ function pi(e) {
 		}
 	}
 }
-function mi(e) {
+function pi(e) {
 	let t = e.localName, n = e.number, r = function(e) {
-		let t = _i(e.mapKey), n = hi(e.mapKey, e.parent.typeName, e.name), r = function(e) {
+		let t = gi(e.mapKey), n = mi(e.mapKey, e.parent.typeName, e.name), r = function(e) {
 			switch (e) {
 				case m.STRING: return (e) => e;
 				case m.BOOL: return (e) => e === "true" || e !== "false" && e;
@@ -1646,7 +1646,7 @@ function mi(e) {
 		};
 	}(e);
 	if (e.mapKind == "message") {
-		let { toMessage: i } = ri(e), a = ui(e.message);
+		let { toMessage: i } = ni(e), a = li(e.message);
 		return (e, o, s) => {
 			let c = s[t], l = Object.keys(c);
 			for (let t = 0; t < l.length; t++) {
@@ -1655,7 +1655,7 @@ function mi(e) {
 			}
 		};
 	}
-	let i = e.mapKind == "enum" ? m.INT32 : e.scalar, a = _i(i), o = hi(i, e.parent.typeName, e.name);
+	let i = e.mapKind == "enum" ? m.INT32 : e.scalar, a = gi(i), o = mi(i, e.parent.typeName, e.name);
 	return (e, i, s) => {
 		let c = s[t], l = Object.keys(c);
 		for (let t = 0; t < l.length; t++) {
@@ -1664,7 +1664,7 @@ function mi(e) {
 		}
 	};
 }
-function hi(e, t, n) {
+function mi(e, t, n) {
 	let r = function(e) {
 		switch (e) {
 			case m.STRING: return (e, t) => e.string(t);
@@ -1692,15 +1692,15 @@ function hi(e, t, n) {
 		}
 	};
 }
-function gi(e) {
-	let t = e.number, n = ui(e.message);
+function hi(e) {
+	let t = e.number, n = li(e.message);
 	return e.delimitedEncoding ? (e, r, i) => {
 		e.tag(t, _.StartGroup), n(e, r, i), e.tag(t, _.EndGroup);
 	} : (e, r, i) => {
 		e.tag(t, _.LengthDelimited).fork(), n(e, r, i), e.join();
 	};
 }
-function _i(e) {
+function gi(e) {
 	switch (e) {
 		case m.BYTES:
 		case m.STRING: return _.LengthDelimited;
@@ -1713,17 +1713,17 @@ function _i(e) {
 		default: return _.Varint;
 	}
 }
-var vi, yi, bi, xi, Si = e((() => {
-	ut(), h(), ar(), li(), se(), vi = 2, yi = 3, bi = { writeUnknownFields: !0 }, xi = /* @__PURE__ */ new WeakMap();
+var _i, vi, yi, bi, xi = e((() => {
+	ut(), h(), ir(), ci(), se(), _i = 2, vi = 3, yi = { writeUnknownFields: !0 }, bi = /* @__PURE__ */ new WeakMap();
 }));
-function Ci(e, t, n) {
-	let r = wi(e, n);
-	if (r !== !0) return new ir(e, `list item #${t + 1}: ${Ei(e, n, r)}`);
+function Si(e, t, n) {
+	let r = Ci(e, n);
+	if (r !== !0) return new rr(e, `list item #${t + 1}: ${Ti(e, n, r)}`);
 }
-function wi(e, t) {
-	return e.scalar === void 0 ? e.enum === void 0 ? ur(t, e.message) : e.enum.open ? Ti(m.INT32)(t) : e.enum.values.some((e) => e.number === t) : Ti(e.scalar)(t);
+function Ci(e, t) {
+	return e.scalar === void 0 ? e.enum === void 0 ? lr(t, e.message) : e.enum.open ? wi(m.INT32)(t) : e.enum.values.some((e) => e.number === t) : wi(e.scalar)(t);
 }
-function Ti(e) {
+function wi(e) {
 	switch (e) {
 		case m.DOUBLE: return (e) => typeof e == "number";
 		case m.FLOAT: return (e) => typeof e == "number" ? !Number.isFinite(Math.fround(e)) && Number.isFinite(e) ? `${e.toFixed()} out of range` : !0 : !1;
@@ -1756,8 +1756,8 @@ function Ti(e) {
 		};
 	}
 }
-function Ei(e, t, n) {
-	return n = typeof n == "string" ? `: ${n}` : `, got ${ea(t)}`, e.scalar === void 0 ? e.enum === void 0 ? `expected ${ta(e.message)}` + n : `expected ${e.enum.toString()}` + n : `expected ${function(e) {
+function Ti(e, t, n) {
+	return n = typeof n == "string" ? `: ${n}` : `, got ${Ei(t)}`, e.scalar === void 0 ? e.enum === void 0 ? `expected ${ea(e.message)}` + n : `expected ${e.enum.toString()}` + n : `expected ${function(e) {
 		switch (e) {
 			case m.STRING: return "string";
 			case m.BOOL: return "boolean";
@@ -1777,9 +1777,9 @@ function Ei(e, t, n) {
 		}
 	}(e.scalar)}` + n;
 }
-function ea(e) {
+function Ei(e) {
 	switch (typeof e) {
-		case "object": return e === null ? "null" : e instanceof Uint8Array ? `Uint8Array(${e.length})` : Array.isArray(e) ? `Array(${e.length})` : cr(e) ? na(e.field()) : lr(e) ? ra(e.field()) : ur(e) ? ta(e.desc) : or(e) ? `message ${e.$typeName}` : "object";
+		case "object": return e === null ? "null" : e instanceof Uint8Array ? `Uint8Array(${e.length})` : Array.isArray(e) ? `Array(${e.length})` : sr(e) ? ta(e.field()) : cr(e) ? na(e.field()) : lr(e) ? ea(e.desc) : ar(e) ? `message ${e.$typeName}` : "object";
 		case "string": return e.length > 30 ? "string" : `"${e.split("\"").join("\\\"")}"`;
 		case "boolean":
 		case "number": return String(e);
@@ -1787,56 +1787,56 @@ function ea(e) {
 		default: return typeof e;
 	}
 }
-function ta(e) {
+function ea(e) {
 	return `ReflectMessage (${e.typeName})`;
 }
-function na(e) {
+function ta(e) {
 	switch (e.listKind) {
 		case "message": return `ReflectList (${e.message.toString()})`;
 		case "enum": return `ReflectList (${e.enum.toString()})`;
 		case "scalar": return `ReflectList (${m[e.scalar]})`;
 	}
 }
-function ra(e) {
+function na(e) {
 	switch (e.mapKind) {
 		case "message": return `ReflectMap (${m[e.mapKey]}, ${e.message.toString()})`;
 		case "enum": return `ReflectMap (${m[e.mapKey]}, ${e.enum.toString()})`;
 		case "scalar": return `ReflectMap (${m[e.mapKey]}, ${m[e.scalar]})`;
 	}
 }
-var ia = e((() => {
-	h(), ar(), dr(), ut(), Ee(), se();
+var ra = e((() => {
+	h(), ir(), ur(), ut(), Ee(), se();
 }));
-function aa(e, t, n = !0) {
-	return new _a(e, t, n);
+function ia(e, t, n = !0) {
+	return new ga(e, t, n);
+}
+function aa(e, t) {
+	if (t.parent.typeName !== e.$typeName) throw new rr(t, `cannot use ${t.toString()} with message ${e.$typeName}`, "ForeignFieldError");
 }
 function oa(e, t) {
-	if (t.parent.typeName !== e.$typeName) throw new ir(t, `cannot use ${t.toString()} with message ${e.$typeName}`, "ForeignFieldError");
+	return lr(t) ? function(e) {
+		return fr(e.$typeName);
+	}(t.message) && !e.oneof && e.fieldKind == "message" ? t.message.value : t.desc.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" ? ii(t.message) : t.message : t;
 }
-function sa(e, t) {
-	return ur(t) ? function(e) {
-		return pr(e.$typeName);
-	}(t.message) && !e.oneof && e.fieldKind == "message" ? t.message.value : t.desc.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" ? ai(t.message) : t.message : t;
-}
-function ca(e, t, n) {
-	return t !== void 0 && (fr(e.message) && !e.oneof && e.fieldKind == "message" ? t = {
+function sa(e, t, n) {
+	return t !== void 0 && (dr(e.message) && !e.oneof && e.fieldKind == "message" ? t = {
 		$typeName: e.message.typeName,
-		value: ma(e.message.fields[0], t)
-	} : e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" && sr(t) && (t = ii(t))), new _a(e.message, t, n);
+		value: pa(e.message.fields[0], t)
+	} : e.message.typeName == "google.protobuf.Struct" && e.parent.typeName != "google.protobuf.Value" && or(t) && (t = ri(t))), new ga(e.message, t, n);
 }
-function la(e, t) {
-	return e.listKind == "message" ? sa(e, t) : ha(e, t);
+function ca(e, t) {
+	return e.listKind == "message" ? oa(e, t) : ma(e, t);
+}
+function la(e, t, n) {
+	return e.listKind == "message" ? sa(e, t, n) : pa(e, t);
 }
 function ua(e, t, n) {
-	return e.listKind == "message" ? ca(e, t, n) : ma(e, t);
+	return e.mapKind == "message" ? sa(e, t, n) : t;
 }
-function da(e, t, n) {
-	return e.mapKind == "message" ? ca(e, t, n) : t;
-}
-function fa(e) {
+function da(e) {
 	return typeof e == "string" || typeof e == "number" ? e : String(e);
 }
-function pa(e, t) {
+function fa(e, t) {
 	switch (t) {
 		case m.STRING: return e;
 		case m.INT32:
@@ -1866,7 +1866,7 @@ function pa(e, t) {
 	}
 	return e;
 }
-function ma(e, t) {
+function pa(e, t) {
 	switch (e.scalar) {
 		case m.INT64:
 		case m.SFIXED64:
@@ -1878,7 +1878,7 @@ function ma(e, t) {
 	}
 	return t;
 }
-function ha(e, t) {
+function ma(e, t) {
 	switch (e.scalar) {
 		case m.INT64:
 		case m.SFIXED64:
@@ -1890,31 +1890,31 @@ function ha(e, t) {
 	}
 	return t;
 }
-var ga, _a, va, ya, ba = e((() => {
-	h(), ia(), ar(), he(), ni(), hr(), ue(), se(), dr(), li(), ga = /* @__PURE__ */ new WeakMap(), _a = class {
+var ha, ga, _a, va, ya = e((() => {
+	h(), ra(), ir(), he(), ti(), mr(), ue(), se(), ur(), ci(), ha = /* @__PURE__ */ new WeakMap(), ga = class {
 		get sortedFields() {
-			let e = ga.get(this.desc);
+			let e = ha.get(this.desc);
 			if (e) return e;
 			let t = this.desc.fields.concat().sort((e, t) => e.number - t.number);
-			return ga.set(this.desc, t), t;
+			return ha.set(this.desc, t), t;
 		}
 		constructor(e, t, n = !0) {
-			this.lists = /* @__PURE__ */ new Map(), this.maps = /* @__PURE__ */ new Map(), this.check = n, this.desc = e, this.message = this[g] = t ?? y(e), this.fields = e.fields, this.oneofs = e.oneofs, this.members = e.members;
+			this.lists = /* @__PURE__ */ new Map(), this.maps = /* @__PURE__ */ new Map(), this.check = n, this.desc = e, this.message = this[g] = t ?? b(e), this.fields = e.fields, this.oneofs = e.oneofs, this.members = e.members;
 		}
 		findNumber(e) {
 			return this._fieldsByNumber ||= new Map(this.desc.fields.map((e) => [e.number, e])), this._fieldsByNumber.get(e);
 		}
 		oneofCase(e) {
-			return oa(this.message, e), function(e, t) {
+			return aa(this.message, e), function(e, t) {
 				let n = e[t.localName].case;
 				return n === void 0 ? n : t.fields.find((e) => e.localName === n);
 			}(this.message, e);
 		}
 		isSet(e) {
-			return oa(this.message, e), de(this.message, e);
+			return aa(this.message, e), de(this.message, e);
 		}
 		clear(e) {
-			oa(this.message, e), function(e, t) {
+			aa(this.message, e), function(e, t) {
 				let n = t.localName;
 				if (t.oneof) {
 					let r = t.oneof.localName;
@@ -1935,7 +1935,7 @@ var ga, _a, va, ya, ba = e((() => {
 			}(this.message, e);
 		}
 		get(e) {
-			oa(this.message, e);
+			aa(this.message, e);
 			let t = function(e, t) {
 				if (t.oneof) {
 					let n = e[t.oneof.localName];
@@ -1946,36 +1946,36 @@ var ga, _a, va, ya, ba = e((() => {
 			switch (e.fieldKind) {
 				case "list":
 					let n = this.lists.get(e);
-					return n && n[g] === t || this.lists.set(e, n = new va(e, t, this.check)), n;
+					return n && n[g] === t || this.lists.set(e, n = new _a(e, t, this.check)), n;
 				case "map":
 					let r = this.maps.get(e);
-					return r && r[g] === t || this.maps.set(e, r = new ya(e, t, this.check)), r;
-				case "message": return ca(e, t, this.check);
-				case "scalar": return t === void 0 ? ce(e.scalar, !1) : ma(e, t);
+					return r && r[g] === t || this.maps.set(e, r = new va(e, t, this.check)), r;
+				case "message": return sa(e, t, this.check);
+				case "scalar": return t === void 0 ? ce(e.scalar, !1) : pa(e, t);
 				case "enum": return t ?? e.enum.values[0].number;
 			}
 		}
 		set(e, t) {
-			if (oa(this.message, e), this.check) {
+			if (aa(this.message, e), this.check) {
 				let n = function(e, t) {
-					let n = e.fieldKind == "list" ? cr(t, e) : e.fieldKind == "map" ? lr(t, e) : wi(e, t), r;
+					let n = e.fieldKind == "list" ? sr(t, e) : e.fieldKind == "map" ? cr(t, e) : Ci(e, t), r;
 					if (n !== !0) {
 						switch (e.fieldKind) {
 							case "list":
-								r = `expected ${na(e)}, got ${ea(t)}`;
+								r = `expected ${ta(e)}, got ${Ei(t)}`;
 								break;
 							case "map":
-								r = `expected ${ra(e)}, got ${ea(t)}`;
+								r = `expected ${na(e)}, got ${Ei(t)}`;
 								break;
-							default: r = Ei(e, t, n);
+							default: r = Ti(e, t, n);
 						}
-						return new ir(e, r);
+						return new rr(e, r);
 					}
 				}(e, t);
 				if (n) throw n;
 			}
 			let n;
-			n = e.fieldKind == "message" ? sa(e, t) : lr(t) || cr(t) ? t[g] : ha(e, t), function(e, t, n) {
+			n = e.fieldKind == "message" ? oa(e, t) : cr(t) || sr(t) ? t[g] : ma(e, t), function(e, t, n) {
 				t.oneof ? e[t.oneof.localName] = {
 					case: t.localName,
 					value: n
@@ -1988,7 +1988,7 @@ var ga, _a, va, ya, ba = e((() => {
 		setUnknown(e) {
 			this.message.$unknown = e;
 		}
-	}, va = class {
+	}, _a = class {
 		field() {
 			return this._field;
 		}
@@ -2000,22 +2000,22 @@ var ga, _a, va, ya, ba = e((() => {
 		}
 		get(e) {
 			let t = this._arr[e];
-			return t === void 0 ? void 0 : ua(this._field, t, this.check);
+			return t === void 0 ? void 0 : la(this._field, t, this.check);
 		}
 		set(e, t) {
-			if (e < 0 || e >= this._arr.length) throw new ir(this._field, `list item #${e + 1}: out of range`);
+			if (e < 0 || e >= this._arr.length) throw new rr(this._field, `list item #${e + 1}: out of range`);
 			if (this.check) {
-				let n = Ci(this._field, e, t);
+				let n = Si(this._field, e, t);
 				if (n) throw n;
 			}
-			this._arr[e] = la(this._field, t);
+			this._arr[e] = ca(this._field, t);
 		}
 		add(e) {
 			if (this.check) {
-				let t = Ci(this._field, this._arr.length, e);
+				let t = Si(this._field, this._arr.length, e);
 				if (t) throw t;
 			}
-			this._arr.push(la(this._field, e));
+			this._arr.push(ca(this._field, e));
 		}
 		clear() {
 			this._arr.splice(0, this._arr.length);
@@ -2027,12 +2027,12 @@ var ga, _a, va, ya, ba = e((() => {
 			return this._arr.keys();
 		}
 		*values() {
-			for (let e of this._arr) yield ua(this._field, e, this.check);
+			for (let e of this._arr) yield la(this._field, e, this.check);
 		}
 		*entries() {
-			for (let e = 0; e < this._arr.length; e++) yield [e, ua(this._field, this._arr[e], this.check)];
+			for (let e = 0; e < this._arr.length; e++) yield [e, la(this._field, this._arr[e], this.check)];
 		}
-	}, ya = class {
+	}, va = class {
 		constructor(e, t, n = !0) {
 			this.obj = this[g] = t ?? {}, this.check = n, this._field = e;
 		}
@@ -2042,19 +2042,19 @@ var ga, _a, va, ya, ba = e((() => {
 		set(e, t) {
 			if (this.check) {
 				let n = function(e, t, n) {
-					let r = Ti(e.mapKey)(t);
-					if (r !== !0) return new ir(e, `invalid map key: ${Ei({ scalar: e.mapKey }, t, r)}`);
-					let i = wi(e, n);
-					if (i !== !0) return new ir(e, `map entry ${ea(t)}: ${Ei(e, n, i)}`);
+					let r = wi(e.mapKey)(t);
+					if (r !== !0) return new rr(e, `invalid map key: ${Ti({ scalar: e.mapKey }, t, r)}`);
+					let i = Ci(e, n);
+					if (i !== !0) return new rr(e, `map entry ${Ei(t)}: ${Ti(e, n, i)}`);
 				}(this._field, e, t);
 				if (n) throw n;
 			}
-			return pe(this.obj, fa(e), function(e, t) {
-				return e.mapKind == "message" ? sa(e, t) : ha(e, t);
+			return pe(this.obj, da(e), function(e, t) {
+				return e.mapKind == "message" ? oa(e, t) : ma(e, t);
 			}(this._field, t)), this;
 		}
 		delete(e) {
-			let t = fa(e), n = Object.prototype.hasOwnProperty.call(this.obj, t);
+			let t = da(e), n = Object.prototype.hasOwnProperty.call(this.obj, t);
 			return n && delete this.obj[t], n;
 		}
 		clear() {
@@ -2063,17 +2063,17 @@ var ga, _a, va, ya, ba = e((() => {
 		get(e) {
 			let t = function(e, t) {
 				return Object.prototype.hasOwnProperty.call(e, t) ? e[t] : void 0;
-			}(this.obj, fa(e));
-			return t !== void 0 && (t = da(this._field, t, this.check)), t;
+			}(this.obj, da(e));
+			return t !== void 0 && (t = ua(this._field, t, this.check)), t;
 		}
 		has(e) {
-			return Object.prototype.hasOwnProperty.call(this.obj, fa(e));
+			return Object.prototype.hasOwnProperty.call(this.obj, da(e));
 		}
 		*keys() {
-			for (let e of Object.keys(this.obj)) yield pa(e, this._field.mapKey);
+			for (let e of Object.keys(this.obj)) yield fa(e, this._field.mapKey);
 		}
 		*entries() {
-			for (let e of Object.entries(this.obj)) yield [pa(e[0], this._field.mapKey), da(this._field, e[1], this.check)];
+			for (let e of Object.entries(this.obj)) yield [fa(e[0], this._field.mapKey), ua(this._field, e[1], this.check)];
 		}
 		[Symbol.iterator]() {
 			return this.entries();
@@ -2082,48 +2082,48 @@ var ga, _a, va, ya, ba = e((() => {
 			return Object.keys(this.obj).length;
 		}
 		*values() {
-			for (let e of Object.values(this.obj)) yield da(this._field, e, this.check);
+			for (let e of Object.values(this.obj)) yield ua(this._field, e, this.check);
 		}
 		forEach(e, t) {
 			for (let n of this.entries()) e.call(t, n[1], n[0], this);
 		}
 	};
 }));
-function xa(e, t) {
-	return Sa(aa(e, t)).message;
+function ba(e, t) {
+	return xa(ia(e, t)).message;
 }
-function Sa(e) {
-	let t = aa(e.desc);
+function xa(e) {
+	let t = ia(e.desc);
 	for (let n of e.fields) if (e.isSet(n)) switch (n.fieldKind) {
 		case "list":
 			let r = t.get(n);
-			for (let t of e.get(n)) r.add(Ca(n, t));
+			for (let t of e.get(n)) r.add(Sa(n, t));
 			break;
 		case "map":
 			let i = t.get(n);
-			for (let t of e.get(n).entries()) i.set(t[0], Ca(n, t[1]));
+			for (let t of e.get(n).entries()) i.set(t[0], Sa(n, t[1]));
 			break;
-		default: t.set(n, Ca(n, e.get(n)));
+		default: t.set(n, Sa(n, e.get(n)));
 	}
 	let n = e.getUnknown();
 	return n && n.length > 0 && t.setUnknown([...n]), t;
 }
-function Ca(e, t) {
-	return e.message !== void 0 && ur(t) ? Sa(t) : e.scalar == m.BYTES && t instanceof Uint8Array ? t.slice() : t;
+function Sa(e, t) {
+	return e.message !== void 0 && lr(t) ? xa(t) : e.scalar == m.BYTES && t instanceof Uint8Array ? t.slice() : t;
 }
-var wa = e((() => {
-	h(), ba(), dr();
+var Ca = e((() => {
+	h(), ya(), ur();
 }));
-function x(e, t, ...n) {
+function S(e, t, ...n) {
 	return n.reduce((e, t) => e.nestedMessages[t], e.messages[t]);
 }
-function S(e, t, ...n) {
+function C(e, t, ...n) {
 	if (n.length == 0) return e.enums[t];
 	let r = n.pop();
 	return n.reduce((e, t) => e.nestedMessages[t], e.messages[t]).nestedEnums[r];
 }
-var Ta, Ea, eo, to, no, ro, io, ao, oo, so, co, lo, uo, fo, po, mo, ho, go, _o, vo, yo, bo, xo, So = e((() => {
-	Tn(), Ta = /*@__PURE__*/ function(e) {
+var wa, Ta, Ea, eo, to, no, ro, io, ao, oo, so, co, lo, uo, fo, po, mo, ho, go, _o, vo, yo, bo, xo = e((() => {
+	wn(), wa = /*@__PURE__*/ function(e) {
 		let t = Object.assign(Object.create({
 			syntax: "",
 			edition: 0
@@ -2136,8 +2136,8 @@ var Ta, Ea, eo, to, no, ro, io, ao, oo, so, co, lo, uo, fo, po, mo, ho, go, _o, 
 			service: [],
 			extension: []
 		}, e), {
-			messageType: e.messageType.map(Sn),
-			enumType: e.enumType.map(wn)
+			messageType: e.messageType.map(xn),
+			enumType: e.enumType.map(Cn)
 		}));
 		return t.messageType.forEach(ge), dt(t, () => void 0).getFile(t.name);
 	}({
@@ -4192,103 +4192,103 @@ var Ta, Ea, eo, to, no, ro, io, ao, oo, so, co, lo, uo, fo, po, mo, ho, go, _o, 
 				}
 			]
 		}]
-	}), Ea = /*@__PURE__*/ x(Ta, 1);
+	}), Ta = /*@__PURE__*/ S(wa, 1);
 	{
-		let e = eo ||= {};
+		let e = Ea ||= {};
 		e[e.DECLARATION = 0] = "DECLARATION", e[e.UNVERIFIED = 1] = "UNVERIFIED";
 	}
 	{
-		let e = to ||= {};
+		let e = eo ||= {};
 		e[e.DOUBLE = 1] = "DOUBLE", e[e.FLOAT = 2] = "FLOAT", e[e.INT64 = 3] = "INT64", e[e.UINT64 = 4] = "UINT64", e[e.INT32 = 5] = "INT32", e[e.FIXED64 = 6] = "FIXED64", e[e.FIXED32 = 7] = "FIXED32", e[e.BOOL = 8] = "BOOL", e[e.STRING = 9] = "STRING", e[e.GROUP = 10] = "GROUP", e[e.MESSAGE = 11] = "MESSAGE", e[e.BYTES = 12] = "BYTES", e[e.UINT32 = 13] = "UINT32", e[e.ENUM = 14] = "ENUM", e[e.SFIXED32 = 15] = "SFIXED32", e[e.SFIXED64 = 16] = "SFIXED64", e[e.SINT32 = 17] = "SINT32", e[e.SINT64 = 18] = "SINT64";
 	}
 	{
-		let e = no ||= {};
+		let e = to ||= {};
 		e[e.OPTIONAL = 1] = "OPTIONAL", e[e.REPEATED = 3] = "REPEATED", e[e.REQUIRED = 2] = "REQUIRED";
 	}
 	{
-		let e = ro ||= {};
+		let e = no ||= {};
 		e[e.SPEED = 1] = "SPEED", e[e.CODE_SIZE = 2] = "CODE_SIZE", e[e.LITE_RUNTIME = 3] = "LITE_RUNTIME";
 	}
 	{
-		let e = io ||= {};
+		let e = ro ||= {};
 		e[e.STRING = 0] = "STRING", e[e.CORD = 1] = "CORD", e[e.STRING_PIECE = 2] = "STRING_PIECE";
 	}
 	{
-		let e = ao ||= {};
+		let e = io ||= {};
 		e[e.JS_NORMAL = 0] = "JS_NORMAL", e[e.JS_STRING = 1] = "JS_STRING", e[e.JS_NUMBER = 2] = "JS_NUMBER";
 	}
 	{
-		let e = oo ||= {};
+		let e = ao ||= {};
 		e[e.RETENTION_UNKNOWN = 0] = "RETENTION_UNKNOWN", e[e.RETENTION_RUNTIME = 1] = "RETENTION_RUNTIME", e[e.RETENTION_SOURCE = 2] = "RETENTION_SOURCE";
 	}
 	{
-		let e = so ||= {};
+		let e = oo ||= {};
 		e[e.TARGET_TYPE_UNKNOWN = 0] = "TARGET_TYPE_UNKNOWN", e[e.TARGET_TYPE_FILE = 1] = "TARGET_TYPE_FILE", e[e.TARGET_TYPE_EXTENSION_RANGE = 2] = "TARGET_TYPE_EXTENSION_RANGE", e[e.TARGET_TYPE_MESSAGE = 3] = "TARGET_TYPE_MESSAGE", e[e.TARGET_TYPE_FIELD = 4] = "TARGET_TYPE_FIELD", e[e.TARGET_TYPE_ONEOF = 5] = "TARGET_TYPE_ONEOF", e[e.TARGET_TYPE_ENUM = 6] = "TARGET_TYPE_ENUM", e[e.TARGET_TYPE_ENUM_ENTRY = 7] = "TARGET_TYPE_ENUM_ENTRY", e[e.TARGET_TYPE_SERVICE = 8] = "TARGET_TYPE_SERVICE", e[e.TARGET_TYPE_METHOD = 9] = "TARGET_TYPE_METHOD";
 	}
 	{
-		let e = co ||= {};
+		let e = so ||= {};
 		e[e.IDEMPOTENCY_UNKNOWN = 0] = "IDEMPOTENCY_UNKNOWN", e[e.NO_SIDE_EFFECTS = 1] = "NO_SIDE_EFFECTS", e[e.IDEMPOTENT = 2] = "IDEMPOTENT";
 	}
 	{
-		let e = lo ||= {};
+		let e = co ||= {};
 		e[e.DEFAULT_SYMBOL_VISIBILITY_UNKNOWN = 0] = "DEFAULT_SYMBOL_VISIBILITY_UNKNOWN", e[e.EXPORT_ALL = 1] = "EXPORT_ALL", e[e.EXPORT_TOP_LEVEL = 2] = "EXPORT_TOP_LEVEL", e[e.LOCAL_ALL = 3] = "LOCAL_ALL", e[e.STRICT = 4] = "STRICT";
 	}
 	{
-		let e = uo ||= {};
+		let e = lo ||= {};
 		e[e.PROTO_LIMITS_UNKNOWN = 0] = "PROTO_LIMITS_UNKNOWN", e[e.LEGACY_NO_EXPLICIT_LIMITS = 1] = "LEGACY_NO_EXPLICIT_LIMITS", e[e.PROTO_LIMITS2026 = 2] = "PROTO_LIMITS2026";
 	}
 	{
-		let e = fo ||= {};
+		let e = uo ||= {};
 		e[e.FIELD_PRESENCE_UNKNOWN = 0] = "FIELD_PRESENCE_UNKNOWN", e[e.EXPLICIT = 1] = "EXPLICIT", e[e.IMPLICIT = 2] = "IMPLICIT", e[e.LEGACY_REQUIRED = 3] = "LEGACY_REQUIRED";
 	}
 	{
-		let e = po ||= {};
+		let e = fo ||= {};
 		e[e.ENUM_TYPE_UNKNOWN = 0] = "ENUM_TYPE_UNKNOWN", e[e.OPEN = 1] = "OPEN", e[e.CLOSED = 2] = "CLOSED";
 	}
 	{
-		let e = mo ||= {};
+		let e = po ||= {};
 		e[e.REPEATED_FIELD_ENCODING_UNKNOWN = 0] = "REPEATED_FIELD_ENCODING_UNKNOWN", e[e.PACKED = 1] = "PACKED", e[e.EXPANDED = 2] = "EXPANDED";
 	}
 	{
-		let e = ho ||= {};
+		let e = mo ||= {};
 		e[e.UTF8_VALIDATION_UNKNOWN = 0] = "UTF8_VALIDATION_UNKNOWN", e[e.VERIFY = 2] = "VERIFY", e[e.NONE = 3] = "NONE";
 	}
 	{
-		let e = go ||= {};
+		let e = ho ||= {};
 		e[e.MESSAGE_ENCODING_UNKNOWN = 0] = "MESSAGE_ENCODING_UNKNOWN", e[e.LENGTH_PREFIXED = 1] = "LENGTH_PREFIXED", e[e.DELIMITED = 2] = "DELIMITED";
 	}
 	{
-		let e = _o ||= {};
+		let e = go ||= {};
 		e[e.JSON_FORMAT_UNKNOWN = 0] = "JSON_FORMAT_UNKNOWN", e[e.ALLOW = 1] = "ALLOW", e[e.LEGACY_BEST_EFFORT = 2] = "LEGACY_BEST_EFFORT";
 	}
 	{
-		let e = vo ||= {};
+		let e = _o ||= {};
 		e[e.ENFORCE_NAMING_STYLE_UNKNOWN = 0] = "ENFORCE_NAMING_STYLE_UNKNOWN", e[e.STYLE2024 = 1] = "STYLE2024", e[e.STYLE_LEGACY = 2] = "STYLE_LEGACY", e[e.STYLE2026 = 3] = "STYLE2026";
 	}
 	{
-		let e = yo ||= {};
+		let e = vo ||= {};
 		e[e.NONE = 0] = "NONE", e[e.SET = 1] = "SET", e[e.ALIAS = 2] = "ALIAS";
 	}
 	{
-		let e = bo ||= {};
+		let e = yo ||= {};
 		e[e.EDITION_UNKNOWN = 0] = "EDITION_UNKNOWN", e[e.EDITION_LEGACY = 900] = "EDITION_LEGACY", e[e.EDITION_PROTO2 = 998] = "EDITION_PROTO2", e[e.EDITION_PROTO3 = 999] = "EDITION_PROTO3", e[e.EDITION_2023 = 1e3] = "EDITION_2023", e[e.EDITION_2024 = 1001] = "EDITION_2024", e[e.EDITION_2026 = 1002] = "EDITION_2026", e[e.EDITION_UNSTABLE = 9999] = "EDITION_UNSTABLE", e[e.EDITION_1_TEST_ONLY = 1] = "EDITION_1_TEST_ONLY", e[e.EDITION_2_TEST_ONLY = 2] = "EDITION_2_TEST_ONLY", e[e.EDITION_99997_TEST_ONLY = 99997] = "EDITION_99997_TEST_ONLY", e[e.EDITION_99998_TEST_ONLY = 99998] = "EDITION_99998_TEST_ONLY", e[e.EDITION_99999_TEST_ONLY = 99999] = "EDITION_99999_TEST_ONLY", e[e.EDITION_MAX = 0x7fffffff] = "EDITION_MAX";
 	}
 	{
-		let e = xo ||= {};
+		let e = bo ||= {};
 		e[e.VISIBILITY_UNSET = 0] = "VISIBILITY_UNSET", e[e.VISIBILITY_LOCAL = 1] = "VISIBILITY_LOCAL", e[e.VISIBILITY_EXPORT = 2] = "VISIBILITY_EXPORT";
 	}
-})), Co = e((() => {}));
-function C(e, t, n) {
-	let r = y(e);
-	return wo(e).read(r, new lt(t), function(e) {
+})), So = e((() => {}));
+function w(e, t, n) {
+	let r = b(e);
+	return Co(e).read(r, new lt(t), function(e) {
 		return Object.assign(Object.assign({
 			readUnknownFields: !0,
 			recursionLimit: 100
 		}, e), { depth: 0 });
 	}(n), t.byteLength), r;
 }
-function wo(e) {
-	let t = os.get(e);
+function Co(e) {
+	let t = as.get(e);
 	return t === void 0 && (t = function(e) {
 		let t = String(e), n = /* @__PURE__ */ new Map(), r = {
 			read: function(e, t) {
@@ -4329,22 +4329,22 @@ function wo(e) {
 				};
 			}(t, n)
 		};
-		os.set(e, r);
-		for (let t of e.fields) n.set(t.number, To(t));
+		as.set(e, r);
+		for (let t of e.fields) n.set(t.number, wo(t));
 		return r;
 	}(e)), t;
 }
-function To(e) {
+function wo(e) {
 	switch (e.fieldKind) {
-		case "scalar": return Eo(e);
-		case "enum": return es(e);
-		case "message": return ts(e);
-		case "list": return rs(e);
-		case "map": return is(e);
+		case "scalar": return To(e);
+		case "enum": return Eo(e);
+		case "message": return es(e);
+		case "list": return ns(e);
+		case "map": return rs(e);
 	}
 }
-function Eo(e) {
-	let t = as(e.scalar, e.utf8Validation, e.longAsString), n = e.localName;
+function To(e) {
+	let t = is(e.scalar, e.utf8Validation, e.longAsString), n = e.localName;
 	if (e.oneof) {
 		let r = e.oneof.localName;
 		return (e, i) => {
@@ -4358,7 +4358,7 @@ function Eo(e) {
 		e[n] = t(r);
 	};
 }
-function es(e) {
+function Eo(e) {
 	let t = e.localName, n = e.oneof?.localName;
 	if (e.enum.open) return n === void 0 ? (e, n) => {
 		e[t] = n.int32();
@@ -4397,8 +4397,8 @@ function es(e) {
 		}
 	};
 }
-function ts(e) {
-	let t = e.localName, { toMessage: n, toLocal: r } = ri(e), i = ns(e);
+function es(e) {
+	let t = e.localName, { toMessage: n, toLocal: r } = ni(e), i = ts(e);
 	if (e.oneof) {
 		let a = e.oneof.localName;
 		return (e, o, s) => {
@@ -4414,24 +4414,24 @@ function ts(e) {
 		i(s, a, o), e[t] = r(s);
 	};
 }
-function ns(e) {
-	let t = wo(e.message);
+function ts(e) {
+	let t = Co(e.message);
 	if (e.delimitedEncoding) {
 		let n = e.number;
 		return (e, r, i) => t.readGroup(e, r, i, n);
 	}
 	return (e, n, r) => t.read(e, n, r, n.uint32());
 }
-function rs(e) {
+function ns(e) {
 	let t = e.localName;
 	if (e.listKind == "message") {
-		let { toMessage: n, toLocal: r } = ri(e), i = ns(e);
+		let { toMessage: n, toLocal: r } = ni(e), i = ts(e);
 		return (e, a, o) => {
 			let s = n(void 0);
 			i(s, a, o), e[t].push(r(s));
 		};
 	}
-	let n = e.listKind == "enum" ? m.INT32 : e.scalar, r = e.listKind == "scalar" && e.longAsString, i = as(n, e.utf8Validation, r), a = n != m.STRING && n != m.BYTES;
+	let n = e.listKind == "enum" ? m.INT32 : e.scalar, r = e.listKind == "scalar" && e.longAsString, i = is(n, e.utf8Validation, r), a = n != m.STRING && n != m.BYTES;
 	return (e, n, r, o) => {
 		let s = e[t];
 		if (o == _.LengthDelimited && a) {
@@ -4440,11 +4440,11 @@ function rs(e) {
 		} else s.push(i(n));
 	};
 }
-function is(e) {
-	let t = e.localName, n = as(e.mapKey, e.utf8Validation, !1), r = ce(e.mapKey, !1), i, a;
+function rs(e) {
+	let t = e.localName, n = is(e.mapKey, e.utf8Validation, !1), r = ce(e.mapKey, !1), i, a;
 	switch (e.mapKind) {
 		case "scalar": {
-			let t = e.scalar, n = as(t, e.utf8Validation, !1);
+			let t = e.scalar, n = is(t, e.utf8Validation, !1);
 			if (i = (e) => n(e), t == m.BYTES) a = () => /* @__PURE__ */ new Uint8Array();
 			else {
 				let e = ce(t, !1);
@@ -4458,7 +4458,7 @@ function is(e) {
 			break;
 		}
 		case "message": {
-			let { toMessage: t, toLocal: n } = ri(e), r = wo(e.message).read;
+			let { toMessage: t, toLocal: n } = ni(e), r = Co(e.message).read;
 			i = (e, i, a) => {
 				let o = t(a);
 				return r(o, e, i, e.uint32()), n(o);
@@ -4482,7 +4482,7 @@ function is(e) {
 		l === void 0 && (l = r), u === void 0 && (u = a()), pe(c, l, u);
 	};
 }
-function as(e, t, n) {
+function is(e, t, n) {
 	switch (e) {
 		case m.STRING: return (e) => e.string(t);
 		case m.BOOL: return (e) => e.bool();
@@ -4501,27 +4501,27 @@ function as(e, t, n) {
 		case m.SINT32: return (e) => e.sint32();
 	}
 }
-var os, ss = e((() => {
-	h(), ue(), he(), li(), ni(), ut(), ie(), os = /* @__PURE__ */ new WeakMap();
+var as, os = e((() => {
+	h(), ue(), he(), ci(), ti(), ut(), ie(), as = /* @__PURE__ */ new WeakMap();
 }));
-function w(e, t) {
-	let n = C(Ea, function(e) {
+function T(e, t) {
+	let n = w(Ta, function(e) {
 		let t = e.length, n = t - (t + 3 >> 2);
 		!(t & 3) && e[t - 1] == "=" && (n -= e[t - 2] == "=" ? 2 : 1);
 		let r = new Uint8Array(n), i = -1;
-		if (er) try {
-			let n = er.call(r, e);
+		if (En) try {
+			let n = En.call(r, e);
 			n.read == t && (i = n.written);
 		} catch {}
 		return i < 0 && (i = function(e, t) {
 			let n = function() {
-				if (!nr) {
-					nr = [];
-					let e = (tr || (tr = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".split("")).slice(0, -2).concat("-", "_"), tr);
-					for (let t = 0; t < e.length; t++) nr[e[t].charCodeAt(0)] = t;
-					nr[45] = e.indexOf("+"), nr[95] = e.indexOf("/");
+				if (!tr) {
+					tr = [];
+					let e = (er || (er = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".split("")).slice(0, -2).concat("-", "_"), er);
+					for (let t = 0; t < e.length; t++) tr[e[t].charCodeAt(0)] = t;
+					tr[45] = e.indexOf("+"), tr[95] = e.indexOf("/");
 				}
-				return nr;
+				return tr;
 			}(), r = 0, i = 0, a, o = 0;
 			for (let s = 0; s < t.length; s++) {
 				if ((a = n[t.charCodeAt(s)]) === void 0) switch (t[s]) {
@@ -4551,150 +4551,150 @@ function w(e, t) {
 	}(e));
 	return n.messageType.forEach(ge), n.dependency = t?.map((e) => e.proto.name) ?? [], dt(n, (e) => t?.find((t) => t.proto.name === e)).getFile(n.name);
 }
-var cs = e((() => {
-	rr(), So(), xn(), _e(), ss();
+var ss = e((() => {
+	nr(), xo(), bn(), _e(), os();
 }));
-function ls(e, t, ...n) {
+function cs(e, t, ...n) {
 	if (n.length > 0) throw Error();
 	return e.services[t];
 }
-var us = e((() => {})), ds = e((() => {})), T = e((() => {
-	Tn(), Co(), cs(), us(), ds(), xn();
-})), E, fs, ps, ms, hs, gs, _s, vs, ys, bs, xs, Ss, Cs, ws, Ts, Es, ec, tc, nc, rc, ic, ac, oc, sc, cc, lc, uc, dc, fc = e((() => {
-	T(), E = /*@__PURE__*/ w("Ch5wa2cvd2lyZS93aXJlcGIvZW52ZWxvcGUucHJvdG8SC3RlYWhvdXNlLnYxIr8DCghFbnZlbG9wZRIjCgVoZWxsbxgBIAEoCzISLnRlYWhvdXNlLnYxLkhlbGxvSAASJwoHd2VsY29tZRgCIAEoCzIULnRlYWhvdXNlLnYxLldlbGNvbWVIABIhCgRwaW5nGAMgASgLMhEudGVhaG91c2UudjEuUGluZ0gAEiEKBHBvbmcYBCABKAsyES50ZWFob3VzZS52MS5Qb25nSAASIQoEY2FsbBgFIAEoCzIRLnRlYWhvdXNlLnYxLkNhbGxIABIjCgVyZXBseRgGIAEoCzISLnRlYWhvdXNlLnYxLlJlcGx5SAASIQoEcHVzaBgHIAEoCzIRLnRlYWhvdXNlLnYxLlB1c2hIABIfCgNieWUYCCABKAsyEC50ZWFob3VzZS52MS5CeWVIABIsCgpnb2luZ19hd2F5GAkgASgLMhYudGVhaG91c2UudjEuR29pbmdBd2F5SAASJQoGc2lnbmFsGAogASgLMhMudGVhaG91c2UudjEuU2lnbmFsSAASNgoPc2lnbmFsc19kcm9wcGVkGAsgASgLMhsudGVhaG91c2UudjEuU2lnbmFsc0Ryb3BwZWRIAEIGCgRib2R5IpoCCgVIZWxsbxIPCgd2ZXJzaW9uGAEgASgNEg4KBmNsaWVudBgCIAEoCRIYCgt2aWV3X2RlbHRhcxgDIAEoCEgAiAEBEhcKCmpzb25fdmlld3MYBCABKAhIAYgBARIYCgtvcGVuX3RhYmxlcxgFIAEoCEgCiAEBEhgKC3RhYmxlX21vdmVzGAYgASgISAOIAQESFAoHc2lnbmFscxgHIAEoCEgEiAEBEhgKC2pzb25fZGVsdGFzGAggASgISAWIAQFCDgoMX3ZpZXdfZGVsdGFzQg0KC19qc29uX3ZpZXdzQg4KDF9vcGVuX3RhYmxlc0IOCgxfdGFibGVfbW92ZXNCCgoIX3NpZ25hbHNCDgoMX2pzb25fZGVsdGFzIo0BCgdXZWxjb21lEg8KB3ZlcnNpb24YASABKA0SDwoHZ2F0ZXdheRgCIAEoCRIUCgxoZWFydGJlYXRfbXMYAyABKA0SDwoHaWRsZV9tcxgEIAEoDRIRCgltYXhfZnJhbWUYBSABKA0SFwoKbWF4X3NpZ25hbBgGIAEoDUgAiAEBQg0KC19tYXhfc2lnbmFsIhUKBFBpbmcSDQoFbm9uY2UYASABKAQiJgoEUG9uZxINCgVub25jZRgBIAEoBBIPCgd0aW1lX21zGAIgASgEIkIKBENhbGwSCgoCaWQYASABKAQSDgoGbWV0aG9kGAIgASgJEg0KBXRhYmxlGAMgASgEEg8KB3BheWxvYWQYBCABKAwiVQoFUmVwbHkSCgoCaWQYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAMgASgJEg8KB3BheWxvYWQYBCABKAwilAIKBFB1c2gSJAoEa2luZBgBIAEoDjIWLnRlYWhvdXNlLnYxLlB1c2guS2luZBINCgV0YWJsZRgCIAEoBBIOCgZudW1iZXIYAyABKAQSDwoHcGF5bG9hZBgEIAEoDBIPCgd0aW1lX21zGAUgASgEEi0KBmNvZGluZxgGIAEoDjIYLnRlYWhvdXNlLnYxLlB1c2guQ29kaW5nSACIAQEiQQoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCQoFRVZFTlQQARIMCghTTkFQU0hPVBACEgoKBk5PVElDRRADIigKBkNvZGluZxIJCgVQTEFJThAAEggKBEJBU0UQARIJCgVERUxUQRACQgkKB19jb2RpbmcicQoGU2lnbmFsEg0KBXZhbHVlGAEgASgMEg0KBWNsZWFyGAIgASgIEgwKBGtlZXAYAyABKAgSDQoFYWZ0ZXIYBCABKAQSDAoEc2VhdBgFIAEoDRIOCgZudW1iZXIYBiABKAQSDgoGc2VyaWVzGAcgASgEItsBCg5TaWduYWxzRHJvcHBlZBIyCgZyZWFzb24YASABKA4yIi50ZWFob3VzZS52MS5TaWduYWxzRHJvcHBlZC5SZWFzb24SDQoFY291bnQYAiABKA0ihQEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABIICgRSQVRFEAESCAoEU0laRRACEg0KCU1BTEZPUk1FRBADEg0KCUtFUFRfRlVMTBAEEg8KC05PVF9BTExPV0VEEAUSDwoLVU5SRUFDSEFCTEUQBhIPCgtTTE9XX1JFQURFUhAHIhoKCUdvaW5nQXdheRINCgVpbl9tcxgBIAEoDSJbCgNCeWUSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAIgASgJEhEKCXJlY29ubmVjdBgDIAEoCBIQCghhZnRlcl9tcxgEIAEoDSI6CgVUZXJtcxIhCgZlcnJvcnMYASADKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmxpbWl0cxgCIAEoCSJeCgRIdHRwEg0KA2dldBgBIAEoCUgAEg4KBHBvc3QYAiABKAlIABIPCgdyZXF1ZXN0GAMgASgJEg0KBXJlcGx5GAQgASgJEg8KB2FueWJvZHkYBSABKAhCBgoEdmVyYiqgDAoEQ29kZRIGCgJPSxAAEgwKCElOVEVSTkFMEAESDQoJQkFEX0ZSQU1FEAISEgoORlJBTUVfVE9PX0xPTkcQAxIXChNWRVJTSU9OX1VOU1VQUE9SVEVEEAQSFQoRSEFORFNIQUtFX1RJTUVPVVQQBRIQCgxJRExFX1RJTUVPVVQQBhIMCghUT09fU0xPVxAHEhEKDVNIVVRUSU5HX0RPV04QCBIPCgtTRVJWRVJfRlVMTBAJEg8KC0JBRF9SRVFVRVNUEBQSEgoOVU5LTk9XTl9NRVRIT0QQFRIRCg1OT1RfTE9HR0VEX0lOEBYSFQoRQUxSRUFEWV9MT0dHRURfSU4QFxIRCg1UT0tFTl9JTlZBTElEEBgSEQoNVE9LRU5fRVhQSVJFRBAZEg4KClNVUEVSU0VERUQQGhIICgRCVVNZEBsSEwoPT1VUQ09NRV9VTktOT1dOEBwSDAoITk9UX1NFTlQQHRIOCgpOT1RfTEVBREVSEB4SCQoFTU9WRUQQHxINCglOT1RfRk9VTkQQIBIPCgtVTkFWQUlMQUJMRRAhEhUKEVNFU1NJT05fRk9SR09UVEVOECISDQoJVE9PX09GVEVOECMSDgoKTE9HR0VEX09VVBAkEg0KCUxFVkVMX0xPVxAlEhEKDVFVRVVFX1VOS05PV04QKBISCg5BTFJFQURZX1FVRVVFRBApEgwKCEFUX1RBQkxFECoSDQoJTk9fVElDS0VUECsSDgoKUVVFVUVfRlVMTBAsEhEKDVNUQUtFX1VOS05PV04QLRIRCg1IQU5EU19VTktOT1dOEC4SDAoIV0FTX0FXQVkQLxIQCgxRVUVVRV9DTE9TRUQQMBIOCgpQT0lOVFNfTE9XEDESEAoMUk9PTV9VTktOT1dOEFASDQoJUk9PTV9GVUxMEFESCwoHSU5fUk9PTRBSEgsKB05PX1JPT00QUxIMCghOT1RfSE9TVBBUEhAKDFJPT01fVU5SRUFEWRBVEhAKDFJPT01fQ0hBTkdFRBBWEg4KClJPT01fVFJJRVMQVxIKCgZLSUNLRUQQWBIPCgtQQVJUWV9FTkRFRBBZEg4KCVJPT01fR09ORRCMARITCg5ST09NX0xJU1RfRlVMTBCNARIPCgtNQUlOVEVOQU5DRRBuEgoKBkJBUlJFRBBvEg4KCk5BTUVfVEFLRU4QMhIQCgxOQU1FX0lOVkFMSUQQMxIRCg1QQVNTV09SRF9XRUFLEDQSDwoLTE9HSU5fV1JPTkcQNRIPCgtIQVNfQUNDT1VOVBA2Eg4KCk5PX0FDQ09VTlQQNxIKCgZCQU5ORUQQOBINCglCT1RTX0ZVTEwQORIOCgpUQUJMRV9HT05FEDwSFQoRVEFCTEVfVU5BVkFJTEFCTEUQPRIOCgpOT1RfU0VBVEVEED4SEQoNTlVNQkVSX1JFVVNFRBA/EhMKD0FMUkVBRFlfREVDSURFRBBAEg4KCk5VTUJFUl9HQVAQQRISCg5QUk9NUFRfVU5LTk9XThBCEg8KC1BST01QVF9HT05FEEMSEgoOUkVTVU1FX0lOVkFMSUQQRBISCg5NT1ZFX0lOX0ZMSUdIVBBFEhIKDk1PVkVfTUFMRk9STUVEEEYSDwoLTk9UX09GRkVSRUQQRxIRCg1USUxFX05PVF9IRUxEEEgSFQoRTVVTVF9ESVNDQVJEX1ZPSUQQSRIWChJTRVRUTEVNRU5UX0RFTEFZRUQQShIRCg1SVUxFU19JTlZBTElEEEsSDAoITk9UX09WRVIQTBIQCgxOT1RfUFJBQ1RJQ0UQTRISCg5SRUNPUkRfSU5WQUxJRBBOEg4KClRBQkxFX0ZVTEwQTxIJCgVNVVRFRBBaEhAKDEZSSUVORFNfRlVMTBBbEhEKDE1BVENIRVNfRlVMTBCCARIZChRNQVRDSEVTX0FERFJFU1NfRlVMTBCDARIZChRNQVRDSEVTX0NMVVNURVJfRlVMTBCEARITCg5DSEFMTEVOR0VfR09ORRCFARIUCg9DSEFMTEVOR0VTX0ZVTEwQhgESDwoLQVBQX1JFRlVTRUQQeBIVChFJTlZFTlRPUllfQ0hBTkdFRBB5KnYKBVdoZXJlEhUKEVdIRVJFX1VOU1BFQ0lGSUVEEAASCgoGSU5fQllFEAESDAoISU5fUkVQTFkQAhIMCghJTl9MT0dJThADEg4KCklOX1NFU1NJT04QBBILCgdJTl9QVVNIEAUSEQoNQkVUV0VFTl9OT0RFUxAGKkMKBVNjb3BlEhUKEVNDT1BFX1VOU1BFQ0lGSUVEEAASCwoHU0VTU0lPThABEgkKBVRBQkxFEAISCwoHQ0xVU1RFUhADKjQKCVRpbGVGaWVsZBILCgdOT19USUxFEAASCwoHVElMRV9JRBABEg0KCVRJTEVfS0lORBACQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), fs = /*@__PURE__*/ x(E, 0), ps = /*@__PURE__*/ x(E, 1), ms = /*@__PURE__*/ x(E, 2), hs = /*@__PURE__*/ x(E, 3), gs = /*@__PURE__*/ x(E, 4), _s = /*@__PURE__*/ x(E, 5), vs = /*@__PURE__*/ x(E, 6), ys = /*@__PURE__*/ x(E, 7), bs = /* @__PURE__ */ function(e) {
+var ls = e((() => {})), us = e((() => {})), E = e((() => {
+	wn(), So(), ss(), ls(), us(), bn();
+})), D, ds, fs, ps, ms, hs, gs, _s, vs, ys, bs, xs, Ss, Cs, ws, Ts, Es, ec, tc, nc, rc, ic, ac, oc, sc, cc, lc, uc, dc = e((() => {
+	E(), D = /*@__PURE__*/ T("Ch5wa2cvd2lyZS93aXJlcGIvZW52ZWxvcGUucHJvdG8SC3RlYWhvdXNlLnYxIr8DCghFbnZlbG9wZRIjCgVoZWxsbxgBIAEoCzISLnRlYWhvdXNlLnYxLkhlbGxvSAASJwoHd2VsY29tZRgCIAEoCzIULnRlYWhvdXNlLnYxLldlbGNvbWVIABIhCgRwaW5nGAMgASgLMhEudGVhaG91c2UudjEuUGluZ0gAEiEKBHBvbmcYBCABKAsyES50ZWFob3VzZS52MS5Qb25nSAASIQoEY2FsbBgFIAEoCzIRLnRlYWhvdXNlLnYxLkNhbGxIABIjCgVyZXBseRgGIAEoCzISLnRlYWhvdXNlLnYxLlJlcGx5SAASIQoEcHVzaBgHIAEoCzIRLnRlYWhvdXNlLnYxLlB1c2hIABIfCgNieWUYCCABKAsyEC50ZWFob3VzZS52MS5CeWVIABIsCgpnb2luZ19hd2F5GAkgASgLMhYudGVhaG91c2UudjEuR29pbmdBd2F5SAASJQoGc2lnbmFsGAogASgLMhMudGVhaG91c2UudjEuU2lnbmFsSAASNgoPc2lnbmFsc19kcm9wcGVkGAsgASgLMhsudGVhaG91c2UudjEuU2lnbmFsc0Ryb3BwZWRIAEIGCgRib2R5IpoCCgVIZWxsbxIPCgd2ZXJzaW9uGAEgASgNEg4KBmNsaWVudBgCIAEoCRIYCgt2aWV3X2RlbHRhcxgDIAEoCEgAiAEBEhcKCmpzb25fdmlld3MYBCABKAhIAYgBARIYCgtvcGVuX3RhYmxlcxgFIAEoCEgCiAEBEhgKC3RhYmxlX21vdmVzGAYgASgISAOIAQESFAoHc2lnbmFscxgHIAEoCEgEiAEBEhgKC2pzb25fZGVsdGFzGAggASgISAWIAQFCDgoMX3ZpZXdfZGVsdGFzQg0KC19qc29uX3ZpZXdzQg4KDF9vcGVuX3RhYmxlc0IOCgxfdGFibGVfbW92ZXNCCgoIX3NpZ25hbHNCDgoMX2pzb25fZGVsdGFzIo0BCgdXZWxjb21lEg8KB3ZlcnNpb24YASABKA0SDwoHZ2F0ZXdheRgCIAEoCRIUCgxoZWFydGJlYXRfbXMYAyABKA0SDwoHaWRsZV9tcxgEIAEoDRIRCgltYXhfZnJhbWUYBSABKA0SFwoKbWF4X3NpZ25hbBgGIAEoDUgAiAEBQg0KC19tYXhfc2lnbmFsIhUKBFBpbmcSDQoFbm9uY2UYASABKAQiJgoEUG9uZxINCgVub25jZRgBIAEoBBIPCgd0aW1lX21zGAIgASgEIkIKBENhbGwSCgoCaWQYASABKAQSDgoGbWV0aG9kGAIgASgJEg0KBXRhYmxlGAMgASgEEg8KB3BheWxvYWQYBCABKAwiVQoFUmVwbHkSCgoCaWQYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAMgASgJEg8KB3BheWxvYWQYBCABKAwilAIKBFB1c2gSJAoEa2luZBgBIAEoDjIWLnRlYWhvdXNlLnYxLlB1c2guS2luZBINCgV0YWJsZRgCIAEoBBIOCgZudW1iZXIYAyABKAQSDwoHcGF5bG9hZBgEIAEoDBIPCgd0aW1lX21zGAUgASgEEi0KBmNvZGluZxgGIAEoDjIYLnRlYWhvdXNlLnYxLlB1c2guQ29kaW5nSACIAQEiQQoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCQoFRVZFTlQQARIMCghTTkFQU0hPVBACEgoKBk5PVElDRRADIigKBkNvZGluZxIJCgVQTEFJThAAEggKBEJBU0UQARIJCgVERUxUQRACQgkKB19jb2RpbmcicQoGU2lnbmFsEg0KBXZhbHVlGAEgASgMEg0KBWNsZWFyGAIgASgIEgwKBGtlZXAYAyABKAgSDQoFYWZ0ZXIYBCABKAQSDAoEc2VhdBgFIAEoDRIOCgZudW1iZXIYBiABKAQSDgoGc2VyaWVzGAcgASgEItsBCg5TaWduYWxzRHJvcHBlZBIyCgZyZWFzb24YASABKA4yIi50ZWFob3VzZS52MS5TaWduYWxzRHJvcHBlZC5SZWFzb24SDQoFY291bnQYAiABKA0ihQEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABIICgRSQVRFEAESCAoEU0laRRACEg0KCU1BTEZPUk1FRBADEg0KCUtFUFRfRlVMTBAEEg8KC05PVF9BTExPV0VEEAUSDwoLVU5SRUFDSEFCTEUQBhIPCgtTTE9XX1JFQURFUhAHIhoKCUdvaW5nQXdheRINCgVpbl9tcxgBIAEoDSJbCgNCeWUSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGZGV0YWlsGAIgASgJEhEKCXJlY29ubmVjdBgDIAEoCBIQCghhZnRlcl9tcxgEIAEoDSI6CgVUZXJtcxIhCgZlcnJvcnMYASADKA4yES50ZWFob3VzZS52MS5Db2RlEg4KBmxpbWl0cxgCIAEoCSJeCgRIdHRwEg0KA2dldBgBIAEoCUgAEg4KBHBvc3QYAiABKAlIABIPCgdyZXF1ZXN0GAMgASgJEg0KBXJlcGx5GAQgASgJEg8KB2FueWJvZHkYBSABKAhCBgoEdmVyYiqgDAoEQ29kZRIGCgJPSxAAEgwKCElOVEVSTkFMEAESDQoJQkFEX0ZSQU1FEAISEgoORlJBTUVfVE9PX0xPTkcQAxIXChNWRVJTSU9OX1VOU1VQUE9SVEVEEAQSFQoRSEFORFNIQUtFX1RJTUVPVVQQBRIQCgxJRExFX1RJTUVPVVQQBhIMCghUT09fU0xPVxAHEhEKDVNIVVRUSU5HX0RPV04QCBIPCgtTRVJWRVJfRlVMTBAJEg8KC0JBRF9SRVFVRVNUEBQSEgoOVU5LTk9XTl9NRVRIT0QQFRIRCg1OT1RfTE9HR0VEX0lOEBYSFQoRQUxSRUFEWV9MT0dHRURfSU4QFxIRCg1UT0tFTl9JTlZBTElEEBgSEQoNVE9LRU5fRVhQSVJFRBAZEg4KClNVUEVSU0VERUQQGhIICgRCVVNZEBsSEwoPT1VUQ09NRV9VTktOT1dOEBwSDAoITk9UX1NFTlQQHRIOCgpOT1RfTEVBREVSEB4SCQoFTU9WRUQQHxINCglOT1RfRk9VTkQQIBIPCgtVTkFWQUlMQUJMRRAhEhUKEVNFU1NJT05fRk9SR09UVEVOECISDQoJVE9PX09GVEVOECMSDgoKTE9HR0VEX09VVBAkEg0KCUxFVkVMX0xPVxAlEhEKDVFVRVVFX1VOS05PV04QKBISCg5BTFJFQURZX1FVRVVFRBApEgwKCEFUX1RBQkxFECoSDQoJTk9fVElDS0VUECsSDgoKUVVFVUVfRlVMTBAsEhEKDVNUQUtFX1VOS05PV04QLRIRCg1IQU5EU19VTktOT1dOEC4SDAoIV0FTX0FXQVkQLxIQCgxRVUVVRV9DTE9TRUQQMBIOCgpQT0lOVFNfTE9XEDESEAoMUk9PTV9VTktOT1dOEFASDQoJUk9PTV9GVUxMEFESCwoHSU5fUk9PTRBSEgsKB05PX1JPT00QUxIMCghOT1RfSE9TVBBUEhAKDFJPT01fVU5SRUFEWRBVEhAKDFJPT01fQ0hBTkdFRBBWEg4KClJPT01fVFJJRVMQVxIKCgZLSUNLRUQQWBIPCgtQQVJUWV9FTkRFRBBZEg4KCVJPT01fR09ORRCMARITCg5ST09NX0xJU1RfRlVMTBCNARIPCgtNQUlOVEVOQU5DRRBuEgoKBkJBUlJFRBBvEg4KCk5BTUVfVEFLRU4QMhIQCgxOQU1FX0lOVkFMSUQQMxIRCg1QQVNTV09SRF9XRUFLEDQSDwoLTE9HSU5fV1JPTkcQNRIPCgtIQVNfQUNDT1VOVBA2Eg4KCk5PX0FDQ09VTlQQNxIKCgZCQU5ORUQQOBINCglCT1RTX0ZVTEwQORIOCgpUQUJMRV9HT05FEDwSFQoRVEFCTEVfVU5BVkFJTEFCTEUQPRIOCgpOT1RfU0VBVEVEED4SEQoNTlVNQkVSX1JFVVNFRBA/EhMKD0FMUkVBRFlfREVDSURFRBBAEg4KCk5VTUJFUl9HQVAQQRISCg5QUk9NUFRfVU5LTk9XThBCEg8KC1BST01QVF9HT05FEEMSEgoOUkVTVU1FX0lOVkFMSUQQRBISCg5NT1ZFX0lOX0ZMSUdIVBBFEhIKDk1PVkVfTUFMRk9STUVEEEYSDwoLTk9UX09GRkVSRUQQRxIRCg1USUxFX05PVF9IRUxEEEgSFQoRTVVTVF9ESVNDQVJEX1ZPSUQQSRIWChJTRVRUTEVNRU5UX0RFTEFZRUQQShIRCg1SVUxFU19JTlZBTElEEEsSDAoITk9UX09WRVIQTBIQCgxOT1RfUFJBQ1RJQ0UQTRISCg5SRUNPUkRfSU5WQUxJRBBOEg4KClRBQkxFX0ZVTEwQTxIJCgVNVVRFRBBaEhAKDEZSSUVORFNfRlVMTBBbEhEKDE1BVENIRVNfRlVMTBCCARIZChRNQVRDSEVTX0FERFJFU1NfRlVMTBCDARIZChRNQVRDSEVTX0NMVVNURVJfRlVMTBCEARITCg5DSEFMTEVOR0VfR09ORRCFARIUCg9DSEFMTEVOR0VTX0ZVTEwQhgESDwoLQVBQX1JFRlVTRUQQeBIVChFJTlZFTlRPUllfQ0hBTkdFRBB5KnYKBVdoZXJlEhUKEVdIRVJFX1VOU1BFQ0lGSUVEEAASCgoGSU5fQllFEAESDAoISU5fUkVQTFkQAhIMCghJTl9MT0dJThADEg4KCklOX1NFU1NJT04QBBILCgdJTl9QVVNIEAUSEQoNQkVUV0VFTl9OT0RFUxAGKkMKBVNjb3BlEhUKEVNDT1BFX1VOU1BFQ0lGSUVEEAASCwoHU0VTU0lPThABEgkKBVRBQkxFEAISCwoHQ0xVU1RFUhADKjQKCVRpbGVGaWVsZBILCgdOT19USUxFEAASCwoHVElMRV9JRBABEg0KCVRJTEVfS0lORBACQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), ds = /*@__PURE__*/ S(D, 0), fs = /*@__PURE__*/ S(D, 1), ps = /*@__PURE__*/ S(D, 2), ms = /*@__PURE__*/ S(D, 3), hs = /*@__PURE__*/ S(D, 4), gs = /*@__PURE__*/ S(D, 5), _s = /*@__PURE__*/ S(D, 6), vs = /*@__PURE__*/ S(D, 7), ys = /* @__PURE__ */ function(e) {
 		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.EVENT = 1] = "EVENT", e[e.SNAPSHOT = 2] = "SNAPSHOT", e[e.NOTICE = 3] = "NOTICE", e;
-	}({}), xs = /*@__PURE__*/ S(E, 7, 0), Ss = /* @__PURE__ */ function(e) {
+	}({}), bs = /*@__PURE__*/ C(D, 7, 0), xs = /* @__PURE__ */ function(e) {
 		return e[e.PLAIN = 0] = "PLAIN", e[e.BASE = 1] = "BASE", e[e.DELTA = 2] = "DELTA", e;
-	}({}), Cs = /*@__PURE__*/ S(E, 7, 1), ws = /*@__PURE__*/ x(E, 8), Ts = /*@__PURE__*/ x(E, 9), Es = /* @__PURE__ */ function(e) {
+	}({}), Ss = /*@__PURE__*/ C(D, 7, 1), Cs = /*@__PURE__*/ S(D, 8), ws = /*@__PURE__*/ S(D, 9), Ts = /* @__PURE__ */ function(e) {
 		return e[e.REASON_UNSPECIFIED = 0] = "REASON_UNSPECIFIED", e[e.RATE = 1] = "RATE", e[e.SIZE = 2] = "SIZE", e[e.MALFORMED = 3] = "MALFORMED", e[e.KEPT_FULL = 4] = "KEPT_FULL", e[e.NOT_ALLOWED = 5] = "NOT_ALLOWED", e[e.UNREACHABLE = 6] = "UNREACHABLE", e[e.SLOW_READER = 7] = "SLOW_READER", e;
-	}({}), ec = /*@__PURE__*/ S(E, 9, 0), tc = /*@__PURE__*/ x(E, 10), nc = /*@__PURE__*/ x(E, 11), rc = /*@__PURE__*/ x(E, 12), ic = /*@__PURE__*/ x(E, 13), ac = /*@__PURE__*/ S(E, 0), oc = /* @__PURE__ */ function(e) {
+	}({}), Es = /*@__PURE__*/ C(D, 9, 0), ec = /*@__PURE__*/ S(D, 10), tc = /*@__PURE__*/ S(D, 11), nc = /*@__PURE__*/ S(D, 12), rc = /*@__PURE__*/ S(D, 13), ic = /*@__PURE__*/ C(D, 0), ac = /* @__PURE__ */ function(e) {
 		return e[e.WHERE_UNSPECIFIED = 0] = "WHERE_UNSPECIFIED", e[e.IN_BYE = 1] = "IN_BYE", e[e.IN_REPLY = 2] = "IN_REPLY", e[e.IN_LOGIN = 3] = "IN_LOGIN", e[e.IN_SESSION = 4] = "IN_SESSION", e[e.IN_PUSH = 5] = "IN_PUSH", e[e.BETWEEN_NODES = 6] = "BETWEEN_NODES", e;
-	}({}), sc = /*@__PURE__*/ S(E, 1), cc = /* @__PURE__ */ function(e) {
+	}({}), oc = /*@__PURE__*/ C(D, 1), sc = /* @__PURE__ */ function(e) {
 		return e[e.SCOPE_UNSPECIFIED = 0] = "SCOPE_UNSPECIFIED", e[e.SESSION = 1] = "SESSION", e[e.TABLE = 2] = "TABLE", e[e.CLUSTER = 3] = "CLUSTER", e;
-	}({}), lc = /*@__PURE__*/ S(E, 2), uc = /* @__PURE__ */ function(e) {
+	}({}), cc = /*@__PURE__*/ C(D, 2), lc = /* @__PURE__ */ function(e) {
 		return e[e.NO_TILE = 0] = "NO_TILE", e[e.TILE_ID = 1] = "TILE_ID", e[e.TILE_KIND = 2] = "TILE_KIND", e;
-	}({}), dc = /*@__PURE__*/ S(E, 3);
-})), D, pc, mc, hc, gc, _c, vc, yc, bc = e((() => {
-	T(), D = /*@__PURE__*/ w("Chtwa2cvd2lyZS93aXJlcGIvZGFpbHkucHJvdG8SC3RlYWhvdXNlLnYxIhsKDERhaWx5UmVxdWVzdBILCgNkYXkYASABKA0inQIKCkRhaWx5UmVwbHkSCwoDZGF5GAEgASgNEg0KBXRvZGF5GAIgASgNEg8KB2VuZHNfbXMYAyABKAQSEAoIb3BlbnNfbXMYBCABKAQSEgoKY29tbWl0bWVudBgFIAEoDBIXCg9uZXh0X2NvbW1pdG1lbnQYBiABKAwSDAoEc2VlZBgHIAEoDBImCgRtaW5lGAggASgLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSJgoFZmllbGQYCSABKAsyFy50ZWFob3VzZS52MS5EYWlseUZpZWxkEigKBnJlY2VudBgKIAMoCzIYLnRlYWhvdXNlLnYxLkRhaWx5UmVzdWx0EgwKBGdhbWUYCyABKAkSDQoFcnVsZXMYDCABKAwiSAoLRGFpbHlSZXN1bHQSCwoDZGF5GAEgASgNEgwKBGRvbmUYAiABKAgSDgoGcG9pbnRzGAMgASgDEg4KBnN0cmVhaxgEIAEoDSJcCgpEYWlseUZpZWxkEg8KB3BsYXllcnMYASABKA0SDQoFYmVsb3cYAiABKA0SDAoEc2FtZRgDIAEoDRISCgptZWFuX2NlbnRzGAQgASgDEgwKBGJlc3QYBSABKAMiWwoQRGFpbHlQbGF5UmVxdWVzdBILCgNkYXkYASABKA0SDAoEbGFzdBgCIAEoBBIOCgZudW1iZXIYAyABKAQSDgoGcHJvbXB0GAQgASgEEgwKBG1vdmUYBSABKAwiTgoORGFpbHlQbGF5UmVwbHkSJwoGZXZlbnRzGAEgAygLMhcudGVhaG91c2UudjEuRGFpbHlFdmVudBITCgtuZXh0X251bWJlchgCIAEoBCIrCgpEYWlseUV2ZW50Eg4KBm51bWJlchgBIAEoBBINCgVldmVudBgCIAEoDEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM"), pc = /*@__PURE__*/ x(D, 0), mc = /*@__PURE__*/ x(D, 1), hc = /*@__PURE__*/ x(D, 2), gc = /*@__PURE__*/ x(D, 3), _c = /*@__PURE__*/ x(D, 4), vc = /*@__PURE__*/ x(D, 5), yc = /*@__PURE__*/ x(D, 6);
-})), O, xc, Sc, Cc, wc, Tc, Ec, el, tl, nl, rl, il = e((() => {
-	T(), O = /*@__PURE__*/ w("Chxwa2cvd2lyZS93aXJlcGIvcGVvcGxlLnByb3RvEgt0ZWFob3VzZS52MSImCgZQZXJzb24SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkigAIKBkZyaWVuZBIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIoCgVzdGF0ZRgDIAEoDjIZLnRlYWhvdXNlLnYxLkZyaWVuZC5TdGF0ZRIuCghwcmVzZW5jZRgEIAEoDjIcLnRlYWhvdXNlLnYxLkZyaWVuZC5QcmVzZW5jZRINCgV0YWJsZRgFIAEoBCIzCgVTdGF0ZRIICgROT05FEAASCQoFQVNLRUQQARIICgRBU0tTEAISCwoHRlJJRU5EUxADIjoKCFByZXNlbmNlEggKBEFXQVkQABIKCgZPTkxJTkUQARILCgdXQUlUSU5HEAISCwoHUExBWUlORxADIjgKB0ludml0ZWQSHwoCYnkYASABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDAoEcm9vbRgCIAEoDSJfCgROZXdzEgoKAmlkGAEgASgEEgoKAmVuGAIgASgJEgoKAnpoGAMgASgJEg8KB3RpbWVfbXMYBCABKAMSEAoIdW50aWxfbXMYBSABKAMSEAoIYXRfbG9naW4YBiABKAgiNgoHUmVtb3ZlZBIOCgZwbGF5ZXIYASABKAQSDQoFbG9iYnkYAiABKAQSDAoEbmV3cxgDIAEoBCJXCglNb2RlcmF0ZWQSGAoObXV0ZWRfdW50aWxfbXMYASABKANIABImCgdyZW5hbWVkGAIgASgLMhMudGVhaG91c2UudjEuUGVyc29uSABCCAoGYWN0aW9uQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), xc = /*@__PURE__*/ x(O, 0), Sc = /*@__PURE__*/ x(O, 1), Cc = /* @__PURE__ */ function(e) {
+	}({}), uc = /*@__PURE__*/ C(D, 3);
+})), O, fc, pc, mc, hc, gc, _c, vc, yc = e((() => {
+	E(), O = /*@__PURE__*/ T("Chtwa2cvd2lyZS93aXJlcGIvZGFpbHkucHJvdG8SC3RlYWhvdXNlLnYxIhsKDERhaWx5UmVxdWVzdBILCgNkYXkYASABKA0inQIKCkRhaWx5UmVwbHkSCwoDZGF5GAEgASgNEg0KBXRvZGF5GAIgASgNEg8KB2VuZHNfbXMYAyABKAQSEAoIb3BlbnNfbXMYBCABKAQSEgoKY29tbWl0bWVudBgFIAEoDBIXCg9uZXh0X2NvbW1pdG1lbnQYBiABKAwSDAoEc2VlZBgHIAEoDBImCgRtaW5lGAggASgLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSJgoFZmllbGQYCSABKAsyFy50ZWFob3VzZS52MS5EYWlseUZpZWxkEigKBnJlY2VudBgKIAMoCzIYLnRlYWhvdXNlLnYxLkRhaWx5UmVzdWx0EgwKBGdhbWUYCyABKAkSDQoFcnVsZXMYDCABKAwiSAoLRGFpbHlSZXN1bHQSCwoDZGF5GAEgASgNEgwKBGRvbmUYAiABKAgSDgoGcG9pbnRzGAMgASgDEg4KBnN0cmVhaxgEIAEoDSJcCgpEYWlseUZpZWxkEg8KB3BsYXllcnMYASABKA0SDQoFYmVsb3cYAiABKA0SDAoEc2FtZRgDIAEoDRISCgptZWFuX2NlbnRzGAQgASgDEgwKBGJlc3QYBSABKAMiWwoQRGFpbHlQbGF5UmVxdWVzdBILCgNkYXkYASABKA0SDAoEbGFzdBgCIAEoBBIOCgZudW1iZXIYAyABKAQSDgoGcHJvbXB0GAQgASgEEgwKBG1vdmUYBSABKAwiTgoORGFpbHlQbGF5UmVwbHkSJwoGZXZlbnRzGAEgAygLMhcudGVhaG91c2UudjEuRGFpbHlFdmVudBITCgtuZXh0X251bWJlchgCIAEoBCIrCgpEYWlseUV2ZW50Eg4KBm51bWJlchgBIAEoBBINCgVldmVudBgCIAEoDEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM"), fc = /*@__PURE__*/ S(O, 0), pc = /*@__PURE__*/ S(O, 1), mc = /*@__PURE__*/ S(O, 2), hc = /*@__PURE__*/ S(O, 3), gc = /*@__PURE__*/ S(O, 4), _c = /*@__PURE__*/ S(O, 5), vc = /*@__PURE__*/ S(O, 6);
+})), k, bc, xc, Sc, Cc, wc, Tc, Ec, el, tl, nl, rl = e((() => {
+	E(), k = /*@__PURE__*/ T("Chxwa2cvd2lyZS93aXJlcGIvcGVvcGxlLnByb3RvEgt0ZWFob3VzZS52MSImCgZQZXJzb24SDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkigAIKBkZyaWVuZBIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIoCgVzdGF0ZRgDIAEoDjIZLnRlYWhvdXNlLnYxLkZyaWVuZC5TdGF0ZRIuCghwcmVzZW5jZRgEIAEoDjIcLnRlYWhvdXNlLnYxLkZyaWVuZC5QcmVzZW5jZRINCgV0YWJsZRgFIAEoBCIzCgVTdGF0ZRIICgROT05FEAASCQoFQVNLRUQQARIICgRBU0tTEAISCwoHRlJJRU5EUxADIjoKCFByZXNlbmNlEggKBEFXQVkQABIKCgZPTkxJTkUQARILCgdXQUlUSU5HEAISCwoHUExBWUlORxADIjgKB0ludml0ZWQSHwoCYnkYASABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDAoEcm9vbRgCIAEoDSJfCgROZXdzEgoKAmlkGAEgASgEEgoKAmVuGAIgASgJEgoKAnpoGAMgASgJEg8KB3RpbWVfbXMYBCABKAMSEAoIdW50aWxfbXMYBSABKAMSEAoIYXRfbG9naW4YBiABKAgiNgoHUmVtb3ZlZBIOCgZwbGF5ZXIYASABKAQSDQoFbG9iYnkYAiABKAQSDAoEbmV3cxgDIAEoBCJXCglNb2RlcmF0ZWQSGAoObXV0ZWRfdW50aWxfbXMYASABKANIABImCgdyZW5hbWVkGAIgASgLMhMudGVhaG91c2UudjEuUGVyc29uSABCCAoGYWN0aW9uQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), bc = /*@__PURE__*/ S(k, 0), xc = /*@__PURE__*/ S(k, 1), Sc = /* @__PURE__ */ function(e) {
 		return e[e.NONE = 0] = "NONE", e[e.ASKED = 1] = "ASKED", e[e.ASKS = 2] = "ASKS", e[e.FRIENDS = 3] = "FRIENDS", e;
-	}({}), wc = /*@__PURE__*/ S(O, 1, 0), Tc = /* @__PURE__ */ function(e) {
+	}({}), Cc = /*@__PURE__*/ C(k, 1, 0), wc = /* @__PURE__ */ function(e) {
 		return e[e.AWAY = 0] = "AWAY", e[e.ONLINE = 1] = "ONLINE", e[e.WAITING = 2] = "WAITING", e[e.PLAYING = 3] = "PLAYING", e;
-	}({}), Ec = /*@__PURE__*/ S(O, 1, 1), el = /*@__PURE__*/ x(O, 2), tl = /*@__PURE__*/ x(O, 3), nl = /*@__PURE__*/ x(O, 4), rl = /*@__PURE__*/ x(O, 5);
-})), k, al, ol, sl, cl, ll, ul, dl, fl, pl, ml, hl, gl, _l, vl, yl, bl, xl, Sl, Cl, wl, Tl, El, eu, tu, nu, ru, iu, au = e((() => {
-	T(), fc(), il(), k = /*@__PURE__*/ w("Chpwa2cvd2lyZS93aXJlcGIvcm9vbS5wcm90bxILdGVhaG91c2UudjEihgIKBFJvb20SDAoEY29kZRgBIAEoDRIQCghyZXZpc2lvbhgCIAEoBBIoCgdtZW1iZXJzGAMgAygLMhcudGVhaG91c2UudjEuUm9vbU1lbWJlchIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSFQoNcGxheV9yZXZpc2lvbhgFIAEoBBIOCgZ0aWNrZXQYBiABKAQSDQoFdGFibGUYCCABKAQSHwoEbGVmdBgHIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGbGlzdGVkGAkgASgIEigKC2Fic2VudF9ob3N0GAogASgLMhMudGVhaG91c2UudjEuUGVyc29uIlsKCFJvb21MZWZ0EiEKBnJlYXNvbhgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDAoEY29kZRgCIAEoDRIMCgRob3N0GAMgASgIEhAKCHJldmlzaW9uGAQgASgEInQKClJvb21NZW1iZXISDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFcmVhZHkYAyABKAgSDAoEYXdheRgEIAEoCBIPCgdwbGF5aW5nGAUgASgIEhEKBHNlYXQYBiABKA1IAIgBAUIHCgVfc2VhdCLaAwoIUm9vbVBsYXkSDAoEZ2FtZRgBIAEoCRINCgVydWxlcxgCIAEoDBINCgVoYW5kcxgDIAEoDRIMCgRib3RzGAQgASgIEg0KBXNlYXRzGAUgASgNEg0KBXF1ZXVlGAYgASgJEgwKBG1vZGUYByABKAkSDQoFc3Rha2UYCCABKA0SDwoHd2F0Y2hfcxgJIAEoDRIRCgl1bndhdGNoZWQYCiABKAgSEQoJbWluX3NlYXRzGAsgASgNEhQKB3VudGltZWQYDCABKAhIAIgBARIUCgd0dXJuX21zGA0gASgNSAGIAQESFwoKcmVzZXJ2ZV9tcxgOIAEoDUgCiAEBEhkKDGluY3JlbWVudF9tcxgPIAEoDUgDiAEBEgwKBGRhdGEYECABKAwSDQoFdGVhbXMYESADKA0SDQoFdGl0bGUYEiABKAkSDAoEaGVscBgTIAEoCRIQCghoYXNfZGF0YRgUIAEoCBIWCg5jb3JyZXNwb25kZW5jZRgVIAEoCBIXCgpvcGVuX3NlYXRzGBYgASgISASIAQFCCgoIX3VudGltZWRCCgoIX3R1cm5fbXNCDQoLX3Jlc2VydmVfbXNCDwoNX2luY3JlbWVudF9tc0INCgtfb3Blbl9zZWF0cyIsCglSb29tUmVwbHkSHwoEcm9vbRgBIAEoCzIRLnRlYWhvdXNlLnYxLlJvb20iSAoRUm9vbUNyZWF0ZVJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEiMKBHBsYXkYAiABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheSJAChBSb29tRW50ZXJSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIMCgRjb2RlGAIgASgNEg4KBmxpc3RlZBgDIAEoCCI0ChJSb29tUHVibGlzaFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBmxpc3RlZBgCIAEoCCI+Cg9Sb29tTGlzdFJlcXVlc3QSDAoEZ2FtZRgBIAEoCRIOCgZvZmZzZXQYAiABKA0SDQoFbGltaXQYAyABKA0iVAoNUm9vbUxpc3RSZXBseRImCgVyb29tcxgBIAMoCzIXLnRlYWhvdXNlLnYxLkxpc3RlZFJvb20SDQoFdG90YWwYAiABKA0SDAoEbmV4dBgDIAEoDSKHAQoKTGlzdGVkUm9vbRIMCgRjb2RlGAEgASgNEiEKBGhvc3QYAiABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDQoFdGFrZW4YAyABKA0SIwoEcGxheRgEIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5EhQKDG1vcmVfb3B0aW9ucxgFIAEoCCIlChVSb29tSW52aXRhdGlvblJlcXVlc3QSDAoEY29kZRgBIAEoDSJAChNSb29tSW52aXRhdGlvblJlcGx5EgwKBGhvc3QYASABKAkSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCSIiChBSb29tTGVhdmVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBCJeChBSb29tUmVhZHlSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIVCg1wbGF5X3JldmlzaW9uGAIgASgEEgsKA25vdBgDIAEoCBIWCg5jb3JyZXNwb25kZW5jZRgEIAEoCCJIChFSb29tQ2hhbmdlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSIwoEcGxheRgCIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5Ij0KD1Jvb21TZWF0UmVxdWVzdBIOCgZudW1iZXIYASABKAQSEQoEc2VhdBgCIAEoDUgAiAEBQgcKBV9zZWF0IjEKD1Jvb21LaWNrUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcGxheWVyGAIgASgEIk8KEFJvb21TdGFydFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEhYKDmNvcnJlc3BvbmRlbmNlGAIgASgIEhMKC21pbl9tZW1iZXJzGAMgASgNIjMKElJvb21SZW1hdGNoUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDQoFdGFibGUYAiABKAQiIwoSUm9vbURlY2xpbmVSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEIhIKEFJvb21EZWNsaW5lUmVwbHkiIAoOUm9vbVNpdFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEIhEKD1Jvb21TaG93UmVxdWVzdCJjCgZTY3JlZW4SDAoEbGluaxgBIAEoCRIMCgRzdGVwGAIgASgNEg0KBXNwZWVkGAMgASgNEg4KBnBsYXllchgEIAEoBBIQCghzaW5jZV9tcxgFIAEoDRIMCgRjbGlwGAYgASgJIjQKDVNjcmVlblJlcXVlc3QSIwoGc2NyZWVuGAEgASgLMhMudGVhaG91c2UudjEuU2NyZWVuIjIKC1NjcmVlblJlcGx5EiMKBnNjcmVlbhgBIAEoCzITLnRlYWhvdXNlLnYxLlNjcmVlbkIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [E, O]), al = /*@__PURE__*/ x(k, 0), ol = /*@__PURE__*/ x(k, 1), sl = /*@__PURE__*/ x(k, 2), cl = /*@__PURE__*/ x(k, 3), ll = /*@__PURE__*/ x(k, 4), ul = /*@__PURE__*/ x(k, 5), dl = /*@__PURE__*/ x(k, 6), fl = /*@__PURE__*/ x(k, 7), pl = /*@__PURE__*/ x(k, 8), ml = /*@__PURE__*/ x(k, 9), hl = /*@__PURE__*/ x(k, 10), gl = /*@__PURE__*/ x(k, 11), _l = /*@__PURE__*/ x(k, 12), vl = /*@__PURE__*/ x(k, 13), yl = /*@__PURE__*/ x(k, 14), bl = /*@__PURE__*/ x(k, 15), xl = /*@__PURE__*/ x(k, 16), Sl = /*@__PURE__*/ x(k, 17), Cl = /*@__PURE__*/ x(k, 18), wl = /*@__PURE__*/ x(k, 19), Tl = /*@__PURE__*/ x(k, 20), El = /*@__PURE__*/ x(k, 21), eu = /*@__PURE__*/ x(k, 22), tu = /*@__PURE__*/ x(k, 23), nu = /*@__PURE__*/ x(k, 24), ru = /*@__PURE__*/ x(k, 25), iu = /*@__PURE__*/ x(k, 26);
-})), A, ou, su, cu, lu, uu, du, fu = e((() => {
-	T(), A = /*@__PURE__*/ w("Chpwa2cvd2lyZS93aXJlcGIvY2hhdC5wcm90bxILdGVhaG91c2UudjEiggIKCENoYXRMaW5lEg4KBm51bWJlchgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRIMCgR0ZXh0GAQgASgJEioKBWVtb3RlGAUgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSDwoHdGltZV9tcxgGIAEoAxILCgNrZXkYByABKAYSDwoHdW5oZWFyZBgIIAEoCCJfCgVFbW90ZRIVChFFTU9URV9VTlNQRUNJRklFRBAAEgoKBlBSQUlTRRABEgoKBlRIQU5LUxACEgkKBUhVUlJZEAMSBwoDVEVBEAQSCQoFTEFVR0gQBRIICgRQSVRZEAYieQoEU2FpZBIjCgRsaW5lGAEgASgLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDwoFbG9iYnkYAiABKAhIABIRCgdwcml2YXRlGAMgASgESAASDwoFdGFibGUYBCABKARIABIOCgRyb29tGAUgASgNSABCBwoFcGxhY2UikQEKC1RhbGtSZXF1ZXN0EgwKBHRleHQYASABKAkSKgoFZW1vdGUYAiABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYAyABKAYSDQoFYWZ0ZXIYBCABKAQSDgoGcmVwb3J0GAUgASgEEg4KBnJlYXNvbhgGIAEoCRIMCgRzZWVuGAcgASgEImgKCVRhbGtSZXBseRIjCgRsaW5lGAEgASgLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSJAoFbGluZXMYAiADKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZRIQCghyZXBvcnRlZBgDIAEoCEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM"), ou = /*@__PURE__*/ x(A, 0), su = /* @__PURE__ */ function(e) {
+	}({}), Tc = /*@__PURE__*/ C(k, 1, 1), Ec = /*@__PURE__*/ S(k, 2), el = /*@__PURE__*/ S(k, 3), tl = /*@__PURE__*/ S(k, 4), nl = /*@__PURE__*/ S(k, 5);
+})), A, il, al, ol, sl, cl, ll, ul, dl, fl, pl, ml, hl, gl, _l, vl, yl, bl, xl, Sl, Cl, wl, Tl, El, eu, tu, nu, ru, iu = e((() => {
+	E(), dc(), rl(), A = /*@__PURE__*/ T("Chpwa2cvd2lyZS93aXJlcGIvcm9vbS5wcm90bxILdGVhaG91c2UudjEihgIKBFJvb20SDAoEY29kZRgBIAEoDRIQCghyZXZpc2lvbhgCIAEoBBIoCgdtZW1iZXJzGAMgAygLMhcudGVhaG91c2UudjEuUm9vbU1lbWJlchIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSFQoNcGxheV9yZXZpc2lvbhgFIAEoBBIOCgZ0aWNrZXQYBiABKAQSDQoFdGFibGUYCCABKAQSHwoEbGVmdBgHIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDgoGbGlzdGVkGAkgASgIEigKC2Fic2VudF9ob3N0GAogASgLMhMudGVhaG91c2UudjEuUGVyc29uIlsKCFJvb21MZWZ0EiEKBnJlYXNvbhgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUSDAoEY29kZRgCIAEoDRIMCgRob3N0GAMgASgIEhAKCHJldmlzaW9uGAQgASgEInQKClJvb21NZW1iZXISDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFcmVhZHkYAyABKAgSDAoEYXdheRgEIAEoCBIPCgdwbGF5aW5nGAUgASgIEhEKBHNlYXQYBiABKA1IAIgBAUIHCgVfc2VhdCLaAwoIUm9vbVBsYXkSDAoEZ2FtZRgBIAEoCRINCgVydWxlcxgCIAEoDBINCgVoYW5kcxgDIAEoDRIMCgRib3RzGAQgASgIEg0KBXNlYXRzGAUgASgNEg0KBXF1ZXVlGAYgASgJEgwKBG1vZGUYByABKAkSDQoFc3Rha2UYCCABKA0SDwoHd2F0Y2hfcxgJIAEoDRIRCgl1bndhdGNoZWQYCiABKAgSEQoJbWluX3NlYXRzGAsgASgNEhQKB3VudGltZWQYDCABKAhIAIgBARIUCgd0dXJuX21zGA0gASgNSAGIAQESFwoKcmVzZXJ2ZV9tcxgOIAEoDUgCiAEBEhkKDGluY3JlbWVudF9tcxgPIAEoDUgDiAEBEgwKBGRhdGEYECABKAwSDQoFdGVhbXMYESADKA0SDQoFdGl0bGUYEiABKAkSDAoEaGVscBgTIAEoCRIQCghoYXNfZGF0YRgUIAEoCBIWCg5jb3JyZXNwb25kZW5jZRgVIAEoCBIXCgpvcGVuX3NlYXRzGBYgASgISASIAQFCCgoIX3VudGltZWRCCgoIX3R1cm5fbXNCDQoLX3Jlc2VydmVfbXNCDwoNX2luY3JlbWVudF9tc0INCgtfb3Blbl9zZWF0cyIsCglSb29tUmVwbHkSHwoEcm9vbRgBIAEoCzIRLnRlYWhvdXNlLnYxLlJvb20iSAoRUm9vbUNyZWF0ZVJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEiMKBHBsYXkYAiABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheSJAChBSb29tRW50ZXJSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIMCgRjb2RlGAIgASgNEg4KBmxpc3RlZBgDIAEoCCI0ChJSb29tUHVibGlzaFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg4KBmxpc3RlZBgCIAEoCCI+Cg9Sb29tTGlzdFJlcXVlc3QSDAoEZ2FtZRgBIAEoCRIOCgZvZmZzZXQYAiABKA0SDQoFbGltaXQYAyABKA0iVAoNUm9vbUxpc3RSZXBseRImCgVyb29tcxgBIAMoCzIXLnRlYWhvdXNlLnYxLkxpc3RlZFJvb20SDQoFdG90YWwYAiABKA0SDAoEbmV4dBgDIAEoDSKHAQoKTGlzdGVkUm9vbRIMCgRjb2RlGAEgASgNEiEKBGhvc3QYAiABKAsyEy50ZWFob3VzZS52MS5QZXJzb24SDQoFdGFrZW4YAyABKA0SIwoEcGxheRgEIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5EhQKDG1vcmVfb3B0aW9ucxgFIAEoCCIlChVSb29tSW52aXRhdGlvblJlcXVlc3QSDAoEY29kZRgBIAEoDSJAChNSb29tSW52aXRhdGlvblJlcGx5EgwKBGhvc3QYASABKAkSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCSIiChBSb29tTGVhdmVSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBCJeChBSb29tUmVhZHlSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIVCg1wbGF5X3JldmlzaW9uGAIgASgEEgsKA25vdBgDIAEoCBIWCg5jb3JyZXNwb25kZW5jZRgEIAEoCCJIChFSb29tQ2hhbmdlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSIwoEcGxheRgCIAEoCzIVLnRlYWhvdXNlLnYxLlJvb21QbGF5Ij0KD1Jvb21TZWF0UmVxdWVzdBIOCgZudW1iZXIYASABKAQSEQoEc2VhdBgCIAEoDUgAiAEBQgcKBV9zZWF0IjEKD1Jvb21LaWNrUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcGxheWVyGAIgASgEIk8KEFJvb21TdGFydFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEhYKDmNvcnJlc3BvbmRlbmNlGAIgASgIEhMKC21pbl9tZW1iZXJzGAMgASgNIjMKElJvb21SZW1hdGNoUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDQoFdGFibGUYAiABKAQiIwoSUm9vbURlY2xpbmVSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEIhIKEFJvb21EZWNsaW5lUmVwbHkiIAoOUm9vbVNpdFJlcXVlc3QSDgoGbnVtYmVyGAEgASgEIhEKD1Jvb21TaG93UmVxdWVzdCJjCgZTY3JlZW4SDAoEbGluaxgBIAEoCRIMCgRzdGVwGAIgASgNEg0KBXNwZWVkGAMgASgNEg4KBnBsYXllchgEIAEoBBIQCghzaW5jZV9tcxgFIAEoDRIMCgRjbGlwGAYgASgJIjQKDVNjcmVlblJlcXVlc3QSIwoGc2NyZWVuGAEgASgLMhMudGVhaG91c2UudjEuU2NyZWVuIjIKC1NjcmVlblJlcGx5EiMKBnNjcmVlbhgBIAEoCzITLnRlYWhvdXNlLnYxLlNjcmVlbkIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM", [D, k]), il = /*@__PURE__*/ S(A, 0), al = /*@__PURE__*/ S(A, 1), ol = /*@__PURE__*/ S(A, 2), sl = /*@__PURE__*/ S(A, 3), cl = /*@__PURE__*/ S(A, 4), ll = /*@__PURE__*/ S(A, 5), ul = /*@__PURE__*/ S(A, 6), dl = /*@__PURE__*/ S(A, 7), fl = /*@__PURE__*/ S(A, 8), pl = /*@__PURE__*/ S(A, 9), ml = /*@__PURE__*/ S(A, 10), hl = /*@__PURE__*/ S(A, 11), gl = /*@__PURE__*/ S(A, 12), _l = /*@__PURE__*/ S(A, 13), vl = /*@__PURE__*/ S(A, 14), yl = /*@__PURE__*/ S(A, 15), bl = /*@__PURE__*/ S(A, 16), xl = /*@__PURE__*/ S(A, 17), Sl = /*@__PURE__*/ S(A, 18), Cl = /*@__PURE__*/ S(A, 19), wl = /*@__PURE__*/ S(A, 20), Tl = /*@__PURE__*/ S(A, 21), El = /*@__PURE__*/ S(A, 22), eu = /*@__PURE__*/ S(A, 23), tu = /*@__PURE__*/ S(A, 24), nu = /*@__PURE__*/ S(A, 25), ru = /*@__PURE__*/ S(A, 26);
+})), j, au, ou, su, cu, lu, uu, du = e((() => {
+	E(), j = /*@__PURE__*/ T("Chpwa2cvd2lyZS93aXJlcGIvY2hhdC5wcm90bxILdGVhaG91c2UudjEiggIKCENoYXRMaW5lEg4KBm51bWJlchgBIAEoBBIOCgZwbGF5ZXIYAiABKAQSDAoEbmFtZRgDIAEoCRIMCgR0ZXh0GAQgASgJEioKBWVtb3RlGAUgASgOMhsudGVhaG91c2UudjEuQ2hhdExpbmUuRW1vdGUSDwoHdGltZV9tcxgGIAEoAxILCgNrZXkYByABKAYSDwoHdW5oZWFyZBgIIAEoCCJfCgVFbW90ZRIVChFFTU9URV9VTlNQRUNJRklFRBAAEgoKBlBSQUlTRRABEgoKBlRIQU5LUxACEgkKBUhVUlJZEAMSBwoDVEVBEAQSCQoFTEFVR0gQBRIICgRQSVRZEAYieQoEU2FpZBIjCgRsaW5lGAEgASgLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDwoFbG9iYnkYAiABKAhIABIRCgdwcml2YXRlGAMgASgESAASDwoFdGFibGUYBCABKARIABIOCgRyb29tGAUgASgNSABCBwoFcGxhY2UikQEKC1RhbGtSZXF1ZXN0EgwKBHRleHQYASABKAkSKgoFZW1vdGUYAiABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYAyABKAYSDQoFYWZ0ZXIYBCABKAQSDgoGcmVwb3J0GAUgASgEEg4KBnJlYXNvbhgGIAEoCRIMCgRzZWVuGAcgASgEImgKCVRhbGtSZXBseRIjCgRsaW5lGAEgASgLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSJAoFbGluZXMYAiADKAsyFS50ZWFob3VzZS52MS5DaGF0TGluZRIQCghyZXBvcnRlZBgDIAEoCEIhWh90ZWFob3VzZS9wa2cvd2lyZS93aXJlcGI7d2lyZXBiYgZwcm90bzM"), au = /*@__PURE__*/ S(j, 0), ou = /* @__PURE__ */ function(e) {
 		return e[e.EMOTE_UNSPECIFIED = 0] = "EMOTE_UNSPECIFIED", e[e.PRAISE = 1] = "PRAISE", e[e.THANKS = 2] = "THANKS", e[e.HURRY = 3] = "HURRY", e[e.TEA = 4] = "TEA", e[e.LAUGH = 5] = "LAUGH", e[e.PITY = 6] = "PITY", e;
-	}({}), cu = /*@__PURE__*/ S(A, 0, 0), lu = /*@__PURE__*/ x(A, 1), uu = /*@__PURE__*/ x(A, 2), du = /*@__PURE__*/ x(A, 3);
-})), j, pu, mu, M, hu, gu, _u, vu, yu, bu, xu, Su, Cu, wu, Tu, Eu, ed, td, nd, rd, id, ad, od, sd, cd, ld, ud, dd, fd, pd, md, hd, gd, _d, vd, yd, bd, xd, Sd, Cd, wd, Td, Ed, ef, tf, nf, rf, af, of, sf, cf, lf, uf, df, ff, pf, mf, hf, gf, _f, vf, yf, bf, xf, Sf = e((() => {
-	T(), fu(), fc(), il(), au(), j = /*@__PURE__*/ w("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxItsICgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIABIwCgxyb3VuZF9yZXN1bHQYFyABKAsyGC50ZWFob3VzZS52MS5Sb3VuZFJlc3VsdEgAEjYKD3JlbWF0Y2hfb2ZmZXJlZBgYIAEoCzIbLnRlYWhvdXNlLnYxLlJlbWF0Y2hPZmZlcmVkSAASOgoRY2hhbGxlbmdlX2NoYW5nZWQYGSABKAsyHS50ZWFob3VzZS52MS5DaGFsbGVuZ2VDaGFuZ2VkSAASLAoKbWF0Y2hfbmV3cxgaIAEoCzIWLnRlYWhvdXNlLnYxLk1hdGNoTmV3c0gAEjgKEHJlbWF0Y2hfZGVjbGluZWQYGyABKAsyHC50ZWFob3VzZS52MS5SZW1hdGNoRGVjbGluZWRIABItCgp1bnBsYXlhYmxlGBwgASgLMhcudGVhaG91c2UudjEuVW5wbGF5YWJsZUgAQgYKBGJvZHki+AEKDE1hdGNoQ2hhbmdlZBIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuTWF0Y2hDaGFuZ2VkLktpbmQSCgoCaWQYAiABKAQSDQoFdGFibGUYAyABKAQSGAoQZGVhZGxpbmVfdW5peF9tcxgEIAEoAxIOCgZ0aWNrZXQYBSABKAQSHwoEY29kZRgGIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiVAoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCwoHU1RBUlRFRBABEg0KCVlPVVJfVFVSThACEgwKCEZJTklTSEVEEAMSDAoIVU5RVUVVRUQQBCJ/CglNYXRjaE5ld3MSCgoCaWQYASABKAQSJQoEc2FpZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lSAASHwoDb3V0GAMgASgOMhAudGVhaG91c2UudjEuT3V0SAASFgoMZHJhd19vZmZlcmVkGAQgASgISABCBgoEYm9keSLkAQoQQ2hhbGxlbmdlQ2hhbmdlZBIwCgRraW5kGAEgASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEh8KAmJ5GAMgASgLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXRpdGxlGAQgASgJImIKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgwKCFJFQ0VJVkVEEAESDAoIQUNDRVBURUQQAhIMCghERUNMSU5FRBADEg0KCVdJVEhEUkFXThAEEgsKB0VYUElSRUQQBSLMAQoLUm91bmRSZXN1bHQSDQoFdGFibGUYASABKAQSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCRIkCgVzZWF0cxgEIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEgwKBHNlYXQYBSABKA0SDgoGdG90YWxzGAYgAygDEg4KBnBsYWNlcxgHIAMoDRIOCgZ2b2lkZWQYCCABKAgSLQoMc2VhdF9yZXN1bHRzGAkgAygLMhcudGVhaG91c2UudjEuU2VhdFJlc3VsdCJACg5SZW1hdGNoT2ZmZXJlZBINCgV0YWJsZRgBIAEoBBIfCgJieRgCIAEoCzITLnRlYWhvdXNlLnYxLlBlcnNvbiI+Cg9SZW1hdGNoRGVjbGluZWQSDQoFdGFibGUYASABKAQSDgoGcGxheWVyGAIgASgEEgwKBGxlZnQYAyABKAgiywEKB1dhdGNoZWQSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRIMCgRmcm9tGAMgASgNEicKBWl0ZW1zGAQgAygLMhgudGVhaG91c2UudjEuV2F0Y2hlZEl0ZW0SDAoEb3ZlchgFIAEoCBIjCgRzYWlkGAYgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSEwoLdHVybl9hZ2VfbXMYByABKA0SJAoHc2lnbmFscxgIIAMoCzITLnRlYWhvdXNlLnYxLlNpZ25hbCJnCgtXYXRjaGVkSXRlbRImCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3SAASKAoFZXZlbnQYAiABKAsyFy50ZWFob3VzZS52MS5UYWJsZUV2ZW50SABCBgoEYm9keSIICgZNaXNzZWQiKgoLTWFpbnRlbmFuY2USDQoFaW5fbXMYASABKA0SDAoEb3ZlchgCIAEoCCIYCgdSZW5ld2VkEg0KBXRva2VuGAEgASgJIiYKB1dhaXRpbmcSDQoFdGFibGUYASABKAQSDAoEb3ZlchgCIAEoCCIXCgZNb3ZpbmcSDQoFdGFibGUYASABKAQiGwoKVW5wbGF5YWJsZRINCgV0YWJsZRgBIAEoBCLKAQoIUHJvZ3Jlc3MSDgoGdGlja2V0GAEgASgEEhEKCXdhaXRlZF9tcxgCIAEoDRIOCgZwZW9wbGUYAyABKA0SDQoFc2VhdHMYBCABKA0SEgoKYm90c19pbl9tcxgFIAEoDRIPCgd3YWl0X21zGAYgASgNEhEKCW1pbl9zZWF0cxgHIAEoDRIUCgxzdGFydHNfaW5fbXMYCCABKA0SDAoEZnVsbBgJIAEoCBINCgVwbGFjZRgKIAEoDRIRCgl1bnNldHRsZWQYCyABKAgiNgoHTWF0Y2hlZBIOCgZ0aWNrZXQYASABKAQSDQoFdGFibGUYAiABKAQSDAoEb3BlbhgDIAEoCCI7CghVbnF1ZXVlZBIOCgZ0aWNrZXQYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiOgoIRGV0YWNoZWQSDQoFdGFibGUYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUivQcKClRhYmxlRXZlbnQSJQoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkSAASMAoMaGFuZF9zdGFydGVkGAIgASgLMhgudGVhaG91c2UudjEuSGFuZFN0YXJ0ZWRIABIOCgRnYW1lGAMgASgMSAASJQoGcHJvbXB0GAQgASgLMhMudGVhaG91c2UudjEuUHJvbXB0SAASMQoJYXV0b19wbGF5GAUgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkSAASLAoKaGFuZF9lbmRlZBgGIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZEgAEjAKDGhhbmRfc2V0dGxlZBgHIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTZXR0bGVkSAASLgoLcm91bmRfZW5kZWQYCCABKAsyFy50ZWFob3VzZS52MS5Sb3VuZEVuZGVkSAASKQoIcmVsZWFzZWQYCSABKAsyFS50ZWFob3VzZS52MS5SZWxlYXNlZEgAEisKCWNvbW1pdHRlZBgKIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZEgAEicKB2RlbGF5ZWQYCyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkSAASMAoMc2VhdF9jaGFuZ2VkGAwgASgLMhgudGVhaG91c2UudjEuU2VhdENoYW5nZWRIABIjCgVyZWFkeRgNIAEoCzISLnRlYWhvdXNlLnYxLlJlYWR5SAASKwoJcHJvbG9uZ2VkGA4gASgLMhYudGVhaG91c2UudjEuUHJvbG9uZ2VkSAASKQoIcmVzaWduZWQYECABKAsyFS50ZWFob3VzZS52MS5SZXNpZ25lZEgAEiUKBmNsb3NlZBgRIAEoCzITLnRlYWhvdXNlLnYxLkNsb3NlZEgAEiUKBnBhdXNlZBgSIAEoCzITLnRlYWhvdXNlLnYxLlBhdXNlZEgAEicKB3NlYXRpbmcYEyABKAsyFC50ZWFob3VzZS52MS5TZWF0aW5nSAASLgoLc2VhdF9zdGF0dXMYFCABKAsyFy50ZWFob3VzZS52MS5TZWF0U3RhdHVzSAASLAoKZHJhd19vZmZlchgVIAEoCzIWLnRlYWhvdXNlLnYxLkRyYXdPZmZlckgAEi4KC2VuZF9kZWxheWVkGBYgASgLMhcudGVhaG91c2UudjEuRW5kRGVsYXllZEgAEh8KBHR1cm4YDyABKAsyES50ZWFob3VzZS52MS5UdXJuQgYKBGJvZHki8gIKBk9wZW5lZBIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEiQKBXNlYXRzGAMgAygLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDQoFaGFuZHMYBCABKA0SDQoFc3Rha2UYBSABKA0SIgoGbGltaXRzGAYgAygLMhIudGVhaG91c2UudjEuTGltaXQSEgoKcmVzZXJ2ZV9tcxgHIAEoDRIMCgRqc29uGAggASgIEg8KB3Njb3JpbmcYCSABKAkSFAoMaW5jcmVtZW50X21zGAogASgNEg0KBXRpdGxlGAsgASgJEg0KBXdhaXRzGAwgASgIEg0KBW1hdGNoGA0gASgEEhMKC2RyYXdfb2ZmZXJzGA4gASgIEg4KBmFib3J0cxgPIAEoCBISCgpvcGVuX2VuZGVkGBAgASgIEg4KBmNoYWlycxgRIAEoDRIRCgltaW5fc2VhdHMYEiABKA0SEQoJdW53YXRjaGVkGBogASgIIjsKBUxpbWl0EhAKCHF1ZXN0aW9uGAEgASgJEhAKCGxpbWl0X21zGAIgASgNEg4KBnNlY3JldBgDIAEoCCJnCghTZWF0SW5mbxIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIQCghzdHJlbmd0aBgDIAEoDRIOCgZyYXRpbmcYBCABKAMSDAoEdGVhbRgFIAEoDRINCgVjaGFpchgGIAEoDSIpCgtTZWF0Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgwKBGhlcmUYAiABKAgiwAEKB1NlYXRpbmcSJAoFc2VhdHMYASADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIOCgZ0b3RhbHMYAiADKAMSEQoEc2VhdBgDIAEoDUgAiAEBEhAKCHJlc2VhdGVkGAQgASgIEioKCmJ5c3RhbmRlcnMYBSADKAsyFi50ZWFob3VzZS52MS5CeXN0YW5kZXISDwoHdG9vX2ZldxgGIAEoCBIUCgxtb3ZlX29mZmVyZWQYByABKAhCBwoFX3NlYXQiUQoJQnlzdGFuZGVyEiMKBGluZm8YASABKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxINCgV0b3RhbBgCIAEoAxIQCghzaXRzX291dBgDIAEoCCJbCgpTZWF0U3RhdHVzEgwKBHNlYXQYASABKA0SEAoIZmluaXNoZWQYAiABKAgSDAoEbGVmdBgDIAEoCBIQCghzaXRzX291dBgEIAEoCBINCgVtb3ZlZBgFIAEoCCJECglEcmF3T2ZmZXISDQoFc2VhdHMYASADKA0SGAoLZGVjbGluZWRfYnkYAiABKA1IAIgBAUIOCgxfZGVjbGluZWRfYnkiIwoFUmVhZHkSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNIhgKBkNsb3NlZBIOCgZwcm9tcHQYASABKAQiFgoGUGF1c2VkEgwKBG92ZXIYASABKAgiGAoIUmVzaWduZWQSDAoEc2VhdBgBIAEoDSKLAQoEVHVybhINCgVzZWF0cxgBIAMoDRIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNEiYKBmNsb2NrcxgEIAMoCzIWLnRlYWhvdXNlLnYxLlNlYXRDbG9jaxIQCghwaGFzZV9tcxgFIAEoDRIUCgxyZWNvbm5lY3RpbmcYBiADKA0iQgoJU2VhdENsb2NrEhAKCGxpbWl0X21zGAEgASgNEhIKCnJlc2VydmVfbXMYAiABKA0SDwoHcnVubmluZxgDIAEoCCJBCglQcm9sb25nZWQSDgoGcHJvbXB0GAEgASgEEhAKCGxpbWl0X21zGAIgASgNEhIKCnJlc2VydmVfbXMYAyABKA0iPgoJQ29tbWl0dGVkEgwKBGhhbmQYASABKA0SEgoKY29tbWl0bWVudBgCIAEoDBIPCgd3YWl0X21zGAMgASgNIioKB0RlbGF5ZWQSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiDAoKRW5kRGVsYXllZCIrCgtIYW5kU3RhcnRlZBIMCgRoYW5kGAEgASgNEg4KBmRlYWxlchgCIAEoDSJOCgZQcm9tcHQSEAoIbGltaXRfbXMYASABKA0SDAoEZ2FtZRgCIAEoDBISCgpyZXNlcnZlX21zGAMgASgNEhAKCG9wdGlvbmFsGAQgASgIIrMBCg9BdXRvUGxheUNoYW5nZWQSDAoEc2VhdBgBIAEoDRIKCgJvbhgCIAEoCBIzCgZyZWFzb24YAyABKA4yIy50ZWFob3VzZS52MS5BdXRvUGxheUNoYW5nZWQuUmVhc29uIlEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABIJCgVBU0tFRBABEggKBEFXQVkQAhIMCghUSU1FT1VUUxADEgwKCEFOU1dFUkVEEAQiZQoJSGFuZEVuZGVkEgwKBGhhbmQYASABKA0SDgoGc2NvcmVzGAIgAygDEg4KBnRvdGFscxgDIAMoAxIMCgRnYW1lGAQgASgMEg0KBXJhbmtzGAUgAygNEg0KBWRyYXduGAYgASgIIhsKC0hhbmRTZXR0bGVkEgwKBGhhbmQYASABKA0itgIKClJvdW5kRW5kZWQSDgoGdG90YWxzGAEgAygDEg4KBnZvaWRlZBgCIAEoCBInCghyZXZlYWxlZBgDIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEg4KBnBsYWNlcxgEIAMoDRIOCgZyZWFzb24YBSABKAkSIwoGZW5kaW5nGAYgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEgwKBHZpZXcYByABKAwSDwoHdW5yYXRlZBgIIAEoCBINCgVkcmF3bhgJIAEoCBIPCgdhYm9ydGVkGAogASgIEhYKDnVucmF0ZWRfcmVhc29uGAsgASgJEhQKDGxvc3Rfb25fdGltZRgMIAMoDRItCgxzZWF0X3Jlc3VsdHMYDSADKAsyFy50ZWFob3VzZS52MS5TZWF0UmVzdWx0In8KClNlYXRSZXN1bHQSEAoIcmVzaWduZWQYASABKAgSEQoJZm9yZmVpdGVkGAIgASgIEg0KBW1vdmVzGAMgASgNEhIKCmF1dG9fbW92ZXMYBCABKA0SKQoGcmF0aW5nGAUgASgLMhkudGVhaG91c2UudjEuUmF0aW5nQ2hhbmdlIi0KDFJhdGluZ0NoYW5nZRIOCgZiZWZvcmUYASABKAMSDQoFYWZ0ZXIYAiABKAMiRgoIUmV2ZWFsZWQSDAoEaGFuZBgBIAEoDRIMCgRzZWVkGAIgASgMEg4KBm5vbmNlcxgDIAMoDBIOCgZkZWFsZXIYBCABKA0iKgoIUmVsZWFzZWQSDgoGcmVhc29uGAEgASgJEg4KBnRpY2tldBgCIAEoBCIpCghVbnNlYXRlZBINCgV0YWJsZRgBIAEoBBIOCgZyZWFzb24YAiABKAki8wcKCVRhYmxlVmlldxIjCgZvcGVuZWQYASABKAsyEy50ZWFob3VzZS52MS5PcGVuZWQSDAoEaGFuZBgCIAEoDRIOCgZkZWFsZXIYAyABKA0SDgoGdG90YWxzGAQgAygDEhEKCWF1dG9fcGxheRgFIAMoCBIMCgRnYW1lGAYgASgMEicKBnByb21wdBgHIAEoCzIXLnRlYWhvdXNlLnYxLk9wZW5Qcm9tcHQSEwoLcm91bmRfZW5kZWQYCCABKAgSEAoIcmVsZWFzZWQYCSABKAgSDAoEc2VhdBgKIAEoDRITCgtuZXh0X251bWJlchgLIAEoBBIOCgZ2b2lkZWQYDCABKAgSKQoJY29tbWl0dGVkGA0gASgLMhYudGVhaG91c2UudjEuQ29tbWl0dGVkEicKCHJldmVhbGVkGA4gAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSJQoHZGVsYXllZBgPIAEoCzIULnRlYWhvdXNlLnYxLkRlbGF5ZWQSDAoEaGVyZRgQIAMoCBINCgVyZWFkeRgRIAMoCBIfCgR0dXJuGBIgASgLMhEudGVhaG91c2UudjEuVHVybhIQCghyZXNpZ25lZBgTIAMoCBIOCgZyZWFzb24YFCABKAkSIwoGZW5kaW5nGBUgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnBsYWNlcxgWIAMoDRISCgpmaW5hbF92aWV3GBcgASgMEg8KB3VucmF0ZWQYGCABKAgSGAoQcmVzdG9yZWRfdW5peF9tcxgZIAEoAxIOCgZwYXVzZWQYGiABKAgSJQoHc2VhdGluZxgbIAEoCzIULnRlYWhvdXNlLnYxLlNlYXRpbmcSKQoIc3RhdHVzZXMYHCADKAsyFy50ZWFob3VzZS52MS5TZWF0U3RhdHVzEioKCmRyYXdfb2ZmZXIYHSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXISDQoFZHJhd24YHiABKAgSDwoHYWJvcnRlZBgfIAEoCBIrCghwcmV2aW91cxggIAEoCzIZLnRlYWhvdXNlLnYxLlByZXZpb3VzSGFuZBImCgdyZWxlYXNlGCEgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWQSFgoOdW5yYXRlZF9yZWFzb24YIiABKAkSFAoMbG9zdF9vbl90aW1lGCMgAygNEisKCGZpbmlzaGVkGCQgASgLMhkudGVhaG91c2UudjEuRmluaXNoZWRIYW5kEi0KDHNlYXRfcmVzdWx0cxglIAMoCzIXLnRlYWhvdXNlLnYxLlNlYXRSZXN1bHQSEwoLZW5kX2RlbGF5ZWQYJiABKAgiRgoMRmluaXNoZWRIYW5kEiUKBWVuZGVkGAEgASgLMhYudGVhaG91c2UudjEuSGFuZEVuZGVkEg8KB3NldHRsZWQYAiABKAgiQQoKT3BlblByb21wdBIOCgZudW1iZXIYASABKAQSIwoGcHJvbXB0GAIgASgLMhMudGVhaG91c2UudjEuUHJvbXB0IkMKDFByZXZpb3VzSGFuZBIlCgVlbmRlZBgBIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZBIMCgR2aWV3GAIgASgMKk8KA091dBITCg9PVVRfVU5TUEVDSUZJRUQQABIQCgxPVVRfUkVTSUdORUQQARIPCgtPVVRfVElNRU9VVBACEhAKDE9VVF9GSU5JU0hFRBADKnIKBkVuZGluZxIWChJFTkRJTkdfVU5TUEVDSUZJRUQQABIRCg1FTkRJTkdfUExBWUVEEAESEgoORU5ESU5HX1RJTUVPVVQQAhIWChJFTkRJTkdfUkVTSUdOQVRJT04QAxIRCg1FTkRJTkdfVk9JREVEEARCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
-		A,
-		E,
-		O,
-		k
-	]), pu = /*@__PURE__*/ x(j, 0), mu = /*@__PURE__*/ x(j, 1), M = /* @__PURE__ */ function(e) {
-		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.STARTED = 1] = "STARTED", e[e.YOUR_TURN = 2] = "YOUR_TURN", e[e.FINISHED = 3] = "FINISHED", e[e.UNQUEUED = 4] = "UNQUEUED", e;
-	}({}), hu = /*@__PURE__*/ S(j, 1, 0), gu = /*@__PURE__*/ x(j, 2), _u = /*@__PURE__*/ x(j, 3), vu = /* @__PURE__ */ function(e) {
-		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.RECEIVED = 1] = "RECEIVED", e[e.ACCEPTED = 2] = "ACCEPTED", e[e.DECLINED = 3] = "DECLINED", e[e.WITHDRAWN = 4] = "WITHDRAWN", e[e.EXPIRED = 5] = "EXPIRED", e;
-	}({}), yu = /*@__PURE__*/ S(j, 3, 0), bu = /*@__PURE__*/ x(j, 4), xu = /*@__PURE__*/ x(j, 5), Su = /*@__PURE__*/ x(j, 6), Cu = /*@__PURE__*/ x(j, 7), wu = /*@__PURE__*/ x(j, 8), Tu = /*@__PURE__*/ x(j, 9), Eu = /*@__PURE__*/ x(j, 10), ed = /*@__PURE__*/ x(j, 11), td = /*@__PURE__*/ x(j, 12), nd = /*@__PURE__*/ x(j, 13), rd = /*@__PURE__*/ x(j, 14), id = /*@__PURE__*/ x(j, 15), ad = /*@__PURE__*/ x(j, 16), od = /*@__PURE__*/ x(j, 17), sd = /*@__PURE__*/ x(j, 18), cd = /*@__PURE__*/ x(j, 19), ld = /*@__PURE__*/ x(j, 20), ud = /*@__PURE__*/ x(j, 21), dd = /*@__PURE__*/ x(j, 22), fd = /*@__PURE__*/ x(j, 23), pd = /*@__PURE__*/ x(j, 24), md = /*@__PURE__*/ x(j, 25), hd = /*@__PURE__*/ x(j, 26), gd = /*@__PURE__*/ x(j, 27), _d = /*@__PURE__*/ x(j, 28), vd = /*@__PURE__*/ x(j, 29), yd = /*@__PURE__*/ x(j, 30), bd = /*@__PURE__*/ x(j, 31), xd = /*@__PURE__*/ x(j, 32), Sd = /*@__PURE__*/ x(j, 33), Cd = /*@__PURE__*/ x(j, 34), wd = /*@__PURE__*/ x(j, 35), Td = /*@__PURE__*/ x(j, 36), Ed = /*@__PURE__*/ x(j, 37), ef = /*@__PURE__*/ x(j, 38), tf = /*@__PURE__*/ x(j, 39), nf = /*@__PURE__*/ x(j, 40), rf = /* @__PURE__ */ function(e) {
-		return e[e.REASON_UNSPECIFIED = 0] = "REASON_UNSPECIFIED", e[e.ASKED = 1] = "ASKED", e[e.AWAY = 2] = "AWAY", e[e.TIMEOUTS = 3] = "TIMEOUTS", e[e.ANSWERED = 4] = "ANSWERED", e;
-	}({}), af = /*@__PURE__*/ S(j, 40, 0), of = /*@__PURE__*/ x(j, 41), sf = /*@__PURE__*/ x(j, 42), cf = /*@__PURE__*/ x(j, 43), lf = /*@__PURE__*/ x(j, 44), uf = /*@__PURE__*/ x(j, 45), df = /*@__PURE__*/ x(j, 46), ff = /*@__PURE__*/ x(j, 47), pf = /*@__PURE__*/ x(j, 48), mf = /*@__PURE__*/ x(j, 49), hf = /*@__PURE__*/ x(j, 50), gf = /*@__PURE__*/ x(j, 51), _f = /*@__PURE__*/ x(j, 52), vf = /* @__PURE__ */ function(e) {
-		return e[e.UNSPECIFIED = 0] = "UNSPECIFIED", e[e.RESIGNED = 1] = "RESIGNED", e[e.TIMEOUT = 2] = "TIMEOUT", e[e.FINISHED = 3] = "FINISHED", e;
-	}({}), yf = /*@__PURE__*/ S(j, 0), bf = /* @__PURE__ */ function(e) {
-		return e[e.UNSPECIFIED = 0] = "UNSPECIFIED", e[e.PLAYED = 1] = "PLAYED", e[e.TIMEOUT = 2] = "TIMEOUT", e[e.RESIGNATION = 3] = "RESIGNATION", e[e.VOIDED = 4] = "VOIDED", e;
-	}({}), xf = /*@__PURE__*/ S(j, 1);
-})), N, Cf, wf, Tf, Ef, ep, tp, np, rp, ip, ap, op, sp, cp, lp, up, dp, fp, pp, mp, hp, gp, _p, vp, yp, bp, xp, Sp, Cp, wp, Tp, Ep, em, tm, nm, rm, im, am, om, sm, cm, lm, um, dm, fm, pm, mm, hm, gm, _m, vm, ym, bm, xm, Sm, Cm, wm, Tm, Em, eh, th, nh, rh, ih, ah, oh, sh, ch, lh, uh, dh, fh, ph, mh, hh, gh, _h, vh, yh, bh, xh, Sh, Ch, P, wh, Th, Eh, eg, tg, ng = e((() => {
-	T(), bc(), il(), au(), Sf(), N = /*@__PURE__*/ w("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAki6gIKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZBIoCglsZWZ0X3Jvb20YDSABKAsyFS50ZWFob3VzZS52MS5Sb29tTGVmdBIvCg1taXNzZWRfcmVzdWx0GA4gASgLMhgudGVhaG91c2UudjEuUm91bmRSZXN1bHQSMwoOcmVtYXRjaF9vZmZlcnMYDyADKAsyGy50ZWFob3VzZS52MS5SZW1hdGNoT2ZmZXJlZCIMCgpIdHRwUmVzdW1lIj4KDEh0dHBSZWdpc3RlchIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJEg4KBmRldmljZRgDIAEoCSKIAQoJSHR0cExvZ2luEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhMKBmFjY2VzcxgDIAEoCUgAiAEBEhsKDmFjY2Vzc19zZWNvbmRzGAQgASgNSAGIAQESDQoFZ3Vlc3QYBSABKAhCCQoHX2FjY2Vzc0IRCg9fYWNjZXNzX3NlY29uZHMiEQoPU2V0dGluZ3NSZXF1ZXN0InoKDVNldHRpbmdzUmVwbHkSDAoEbmFtZRgBIAEoCRIUCgxjcmVhdGVkX3VuaXgYAiABKAMSDQoFY29kZXMYAyABKA0SJAoHZGV2aWNlcxgEIAMoCzITLnRlYWhvdXNlLnYxLkRldmljZRIQCghleHRlcm5hbBgFIAEoCCJECgZEZXZpY2USCgoCaWQYASABKAQSDAoEbmFtZRgCIAEoCRISCgpzaW5jZV91bml4GAMgASgDEgwKBGhlcmUYBCABKAgiLwoNUmVuYW1lUmVxdWVzdBIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJIhsKC1JlbmFtZVJlcGx5EgwKBG5hbWUYASABKAkiMQoPUGFzc3dvcmRSZXF1ZXN0EhAKCHBhc3N3b3JkGAEgASgJEgwKBG5leHQYAiABKAkiDwoNUGFzc3dvcmRSZXBseSIgCgxDb2Rlc1JlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiGwoKQ29kZXNSZXBseRINCgVjb2RlcxgBIAMoCSIgCg5TaWduT3V0UmVxdWVzdBIOCgZkZXZpY2UYASABKAQiDgoMU2lnbk91dFJlcGx5IiEKDURlbGV0ZVJlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiDQoLRGVsZXRlUmVwbHkiDQoLQm90c1JlcXVlc3QiKwoJQm90c1JlcGx5Eh4KBGJvdHMYASADKAsyEC50ZWFob3VzZS52MS5Cb3QiSwoDQm90Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhQKDGNyZWF0ZWRfdW5peBgDIAEoAxIQCghwcm9ncmFtcxgEIAEoDSIeCg5NYWtlQm90UmVxdWVzdBIMCgRuYW1lGAEgASgJIikKDE1ha2VCb3RSZXBseRIMCgRuYW1lGAEgASgJEgsKA2tleRgCIAEoCSIgCg5Ecm9wQm90UmVxdWVzdBIOCgZwbGF5ZXIYASABKAQiDgoMRHJvcEJvdFJlcGx5Ig8KDUxvZ291dFJlcXVlc3QiDQoLTG9nb3V0UmVwbHkiWAoLSm9pblJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFc3Rha2UYBCABKA0SDQoFaGFuZHMYBSABKA0iWgoJSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBINCgVmbG9vchgDIAEoBBIOCgZwb2ludHMYBCABKAMSDwoHd2FpdF9tcxgFIAEoDSIvCg1DYW5jZWxSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZ0aWNrZXQYAiABKAQiHAoLQ2FuY2VsUmVwbHkSDQoFdGFibGUYASABKAQiEQoPV2l0aGRyYXdSZXF1ZXN0Ig8KDVdpdGhkcmF3UmVwbHkiEAoOQmluZGluZ1JlcXVlc3QifwoMQmluZGluZ1JlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCghwcm9ncmVzcxgDIAEoCzIVLnRlYWhvdXNlLnYxLlByb2dyZXNzEicKCHVucXVldWVkGAQgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQiDQoLTGlzdFJlcXVlc3QiYwoJTGlzdFJlcGx5EiYKBnF1ZXVlcxgBIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbxIuCg5jb3JyZXNwb25kZW5jZRgCIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbyKJAgoJUXVldWVJbmZvEgwKBG5hbWUYASABKAkSJAoFbW9kZXMYAiADKAsyFS50ZWFob3VzZS52MS5Nb2RlSW5mbxIVCg1ib3RzX2FmdGVyX21zGAUgASgNEg4KBnN0YWtlcxgGIAMoDRINCgVoYW5kcxgHIAMoDRINCgVhbG9uZRgIIAEoCBIPCgd1bnRpbWVkGAkgASgIEhQKDG9wZW5fdG9fYm90cxgKIAEoCBIWCg5zdGFydF9hZnRlcl9tcxgLIAEoDRIPCgd0dXJuX21zGAwgASgNEg0KBXJhdGVkGA0gASgIEhgKEHJhdGVkX2NoYWxsZW5nZXMYDiABKAhKBAgDEARKBAgEEAUiggMKCE1vZGVJbmZvEgwKBG5hbWUYASABKAkSDAoEZ2FtZRgCIAEoCRINCgVzZWF0cxgDIAEoDRINCgVydWxlcxgEIAEoDBIPCgd3YWl0aW5nGAUgASgNEg8KB3BsYXlpbmcYBiABKA0SJQoHZm9ybWluZxgHIAMoCzIULnRlYWhvdXNlLnYxLkZvcm1pbmcSDQoFZmxvb3IYCCABKA0SEQoJbWluX3NlYXRzGAkgASgNEgwKBGpzb24YCiABKAgSDwoHc2NvcmluZxgLIAEoCRIPCgdub19ib3RzGAwgASgIEg0KBXRpdGxlGA0gASgJEgwKBGhlbHAYDiABKAkSDQoFaGFuZHMYDyABKA0SDQoFdGVhbXMYECADKA0SFQoNdW50aW1lZF9yb29tcxgRIAEoCBISCgp0YWtlc19kYXRhGBIgASgIEhMKC3JhdGluZ19tb2RlGBMgASgJEhIKCm9wZW5fc2VhdHMYFCABKAgSEgoKb3Blbl9lbmRlZBgVIAEoCCJZCgdGb3JtaW5nEg0KBXN0YWtlGAEgASgNEg0KBWhhbmRzGAIgASgNEg8KB3dhaXRpbmcYAyABKA0SDgoGcGVvcGxlGAQgASgNEg8KB3dhaXRfbXMYBSABKA0iIwoNQXR0YWNoUmVxdWVzdBISCgpsYXN0X2V2ZW50GAEgASgEImUKC0F0dGFjaFJlcGx5EgwKBHNlYXQYASABKA0SEwoLbmV4dF9udW1iZXIYAiABKAQSEgoKbGFzdF9ldmVudBgDIAEoBBINCgVtYXRjaBgEIAEoBBIQCgh3YXRjaGluZxgFIAEoCCIPCg1EZXRhY2hSZXF1ZXN0Ig0KC0RldGFjaFJlcGx5IssBCgtNb3ZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcHJvbXB0GAIgASgEEgwKBG1vdmUYAyABKAwSKAoJYXV0b19wbGF5GAQgASgOMhUudGVhaG91c2UudjEuQXV0b1BsYXkSDQoFbm9uY2UYBSABKAwSDAoEaGFuZBgGIAEoDRINCgVyZWFkeRgHIAEoDRIOCgZyZXNpZ24YCCABKAgSKAoGYWN0aW9uGAkgASgOMhgudGVhaG91c2UudjEuVGFibGVBY3Rpb24iIAoJTW92ZVJlcGx5EhMKC25leHRfbnVtYmVyGAEgASgEIjkKDVJlcG9ydFJlcXVlc3QSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNEgwKBHRleHQYAyABKAkiDQoLUmVwb3J0UmVwbHkiDgoMV2F0Y2hSZXF1ZXN0IkUKCldhdGNoUmVwbHkSJQoHd2F0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWQSEAoIZGVsYXlfbXMYAiABKA0iEAoOVW53YXRjaFJlcXVlc3QiDgoMVW53YXRjaFJlcGx5Ig4KDExlYXZlUmVxdWVzdCIMCgpMZWF2ZVJlcGx5IhAKDlJlY29yZHNSZXF1ZXN0Ir4BCgxSZWNvcmRzUmVwbHkSLwoLaW52ZW50b3JpZXMYASADKAsyGi50ZWFob3VzZS52MS5HYW1lSW52ZW50b3J5EigKB3JhdGluZ3MYAiADKAsyFy50ZWFob3VzZS52MS5Nb2RlUmF0aW5nEicKBWRhaWx5GAMgAygLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSKgoGbG9naW5zGAQgAygLMhoudGVhaG91c2UudjEuUHJvdmlkZXJMb2dpbiIrCg1HYW1lSW52ZW50b3J5EgwKBGdhbWUYASABKAkSDAoEanNvbhgCIAEoCSIqCgpNb2RlUmF0aW5nEgwKBG1vZGUYASABKAkSDgoGcmF0aW5nGAIgASgDIjAKDVByb3ZpZGVyTG9naW4SDgoGaXNzdWVyGAEgASgJEg8KB3N1YmplY3QYAiABKAkiEAoOUHJvZmlsZVJlcXVlc3QiagoMUHJvZmlsZVJlcGx5Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg4KBnJhdGluZxgDIAEoAxINCgVzY29yZRgEIAEoAxINCgVoYW5kcxgFIAEoBBIOCgZwb2ludHMYBiABKAMiLQoMSGFuZHNSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNEg4KBmJlZm9yZRgCIAEoBCIyCgpIYW5kc1JlcGx5EiQKBWhhbmRzGAEgAygLMhUudGVhaG91c2UudjEuSGFuZExpbmUiiwIKCEhhbmRMaW5lEgoKAmlkGAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBGhhbmQYAyABKA0SDAoEc2VhdBgEIAEoDRINCgVzY29yZRgFIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAYgASgDEg0KBXF1ZXVlGAcgASgJEgwKBGdhbWUYCCABKAkSJgoJb3Bwb25lbnRzGAkgAygLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXBsYWNlGAogASgNEhoKDXJhdGluZ19jaGFuZ2UYCyABKBJIAIgBARIOCgZwbGFjZXMYDSADKA0SDQoFbWF0Y2gYDCABKARCEAoOX3JhdGluZ19jaGFuZ2UidwoMQm9hcmRSZXF1ZXN0Eg0KBWJvYXJkGAEgASgJEgwKBG1vZGUYAiABKAkSDAoEZnJvbRgDIAEoDRINCgVsaW1pdBgEIAEoDRIOCgZhcm91bmQYBSABKA0SDQoFYW1vbmcYBiABKAkSDgoGYmVmb3JlGAcgASgNIsQBCgpCb2FyZFJlcGx5EiUKBWxpbmVzGAEgAygLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg8KB3BsYXllcnMYAiABKAQSIwoDb3duGAMgASgLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg0KBW1vZGVzGAQgAygJEhUKDXVudGlsX3VuaXhfbXMYBSABKAMSDwoHcGFydGlhbBgGIAEoCBIPCgdlYXJsaWVyGAcgASgNEhEKCWZpcnN0X2RheRgIIAEoDSJHCglCb2FyZExpbmUSDQoFcGxhY2UYASABKAQSDgoGcGxheWVyGAIgASgEEgwKBG5hbWUYAyABKAkSDQoFdmFsdWUYBCABKAMiSgoLSGFuZFJlcXVlc3QSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRITCgZvZmZzZXQYAyABKA1IAIgBAUIJCgdfb2Zmc2V0IjoKCUhhbmRSZXBseRIPCgdhcmNoaXZlGAEgASgMEgwKBHNpemUYAiABKA0SDgoGc2hhMjU2GAMgASgMKowBCgtUYWJsZUFjdGlvbhIWChJBQ1RJT05fVU5TUEVDSUZJRUQQABIOCgpPRkZFUl9EUkFXEAESDwoLQUNDRVBUX0RSQVcQAhIQCgxERUNMSU5FX0RSQVcQAxIJCgVBQk9SVBAEEgsKB1NJVF9PVVQQBRIKCgZTSVRfSU4QBhIOCgpNT1ZFX1RBQkxFEAcqOQoIQXV0b1BsYXkSEgoOQVVUT19VTkNIQU5HRUQQABILCgdBVVRPX09OEAESDAoIQVVUT19PRkYQAjJICgVCb2FyZBI/CgRTaG93EhkudGVhaG91c2UudjEuQm9hcmRSZXF1ZXN0GhcudGVhaG91c2UudjEuQm9hcmRSZXBseSIDkAIBMj0KA0FwcBI2CgRDYWxsEhcudGVhaG91c2UudjEuQXBwUmVxdWVzdBoVLnRlYWhvdXNlLnYxLkFwcFJlcGx5QiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [
+	}({}), su = /*@__PURE__*/ C(j, 0, 0), cu = /*@__PURE__*/ S(j, 1), lu = /*@__PURE__*/ S(j, 2), uu = /*@__PURE__*/ S(j, 3);
+})), M, fu, pu, N, mu, hu, gu, _u, vu, yu, bu, xu, Su, Cu, wu, Tu, Eu, ed, td, nd, rd, id, ad, od, sd, cd, ld, ud, dd, fd, pd, md, hd, gd, _d, vd, yd, bd, xd, Sd, Cd, wd, Td, Ed, ef, tf, nf, rf, af, of, sf, cf, lf, uf, df, ff, pf, mf, hf, gf, _f, vf, yf, bf, xf = e((() => {
+	E(), du(), dc(), rl(), iu(), M = /*@__PURE__*/ T("Chtwa2cvd2lyZS93aXJlcGIvdGFibGUucHJvdG8SC3RlYWhvdXNlLnYxItsICgZOb3RpY2USJwoHbWF0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLk1hdGNoZWRIABIpCghkZXRhY2hlZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkRldGFjaGVkSAASKQoIdW5xdWV1ZWQYAyABKAsyFS50ZWFob3VzZS52MS5VbnF1ZXVlZEgAEicKB3dhaXRpbmcYBCABKAsyFC50ZWFob3VzZS52MS5XYWl0aW5nSAASJQoGbW92aW5nGAUgASgLMhMudGVhaG91c2UudjEuTW92aW5nSAASKQoIcHJvZ3Jlc3MYBiABKAsyFS50ZWFob3VzZS52MS5Qcm9ncmVzc0gAEicKB3JlbmV3ZWQYByABKAsyFC50ZWFob3VzZS52MS5SZW5ld2VkSAASIQoEc2FpZBgIIAEoCzIRLnRlYWhvdXNlLnYxLlNhaWRIABIlCgZtaXNzZWQYCSABKAsyEy50ZWFob3VzZS52MS5NaXNzZWRIABIhCgRyb29tGAogASgLMhEudGVhaG91c2UudjEuUm9vbUgAEiUKBmZyaWVuZBgLIAEoCzITLnRlYWhvdXNlLnYxLkZyaWVuZEgAEicKB2ludml0ZWQYDCABKAsyFC50ZWFob3VzZS52MS5JbnZpdGVkSAASIQoEbmV3cxgNIAEoCzIRLnRlYWhvdXNlLnYxLk5ld3NIABIvCgttYWludGVuYW5jZRgOIAEoCzIYLnRlYWhvdXNlLnYxLk1haW50ZW5hbmNlSAASJwoHd2F0Y2hlZBgPIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWRIABIlCgZzY3JlZW4YECABKAsyEy50ZWFob3VzZS52MS5TY3JlZW5IABInCgdyZW1vdmVkGBQgASgLMhQudGVhaG91c2UudjEuUmVtb3ZlZEgAEisKCW1vZGVyYXRlZBgVIAEoCzIWLnRlYWhvdXNlLnYxLk1vZGVyYXRlZEgAEjIKDW1hdGNoX2NoYW5nZWQYFiABKAsyGS50ZWFob3VzZS52MS5NYXRjaENoYW5nZWRIABIwCgxyb3VuZF9yZXN1bHQYFyABKAsyGC50ZWFob3VzZS52MS5Sb3VuZFJlc3VsdEgAEjYKD3JlbWF0Y2hfb2ZmZXJlZBgYIAEoCzIbLnRlYWhvdXNlLnYxLlJlbWF0Y2hPZmZlcmVkSAASOgoRY2hhbGxlbmdlX2NoYW5nZWQYGSABKAsyHS50ZWFob3VzZS52MS5DaGFsbGVuZ2VDaGFuZ2VkSAASLAoKbWF0Y2hfbmV3cxgaIAEoCzIWLnRlYWhvdXNlLnYxLk1hdGNoTmV3c0gAEjgKEHJlbWF0Y2hfZGVjbGluZWQYGyABKAsyHC50ZWFob3VzZS52MS5SZW1hdGNoRGVjbGluZWRIABItCgp1bnBsYXlhYmxlGBwgASgLMhcudGVhaG91c2UudjEuVW5wbGF5YWJsZUgAQgYKBGJvZHki+AEKDE1hdGNoQ2hhbmdlZBIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuTWF0Y2hDaGFuZ2VkLktpbmQSCgoCaWQYAiABKAQSDQoFdGFibGUYAyABKAQSGAoQZGVhZGxpbmVfdW5peF9tcxgEIAEoAxIOCgZ0aWNrZXQYBSABKAQSHwoEY29kZRgGIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiVAoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCwoHU1RBUlRFRBABEg0KCVlPVVJfVFVSThACEgwKCEZJTklTSEVEEAMSDAoIVU5RVUVVRUQQBCJ/CglNYXRjaE5ld3MSCgoCaWQYASABKAQSJQoEc2FpZBgCIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lSAASHwoDb3V0GAMgASgOMhAudGVhaG91c2UudjEuT3V0SAASFgoMZHJhd19vZmZlcmVkGAQgASgISABCBgoEYm9keSLkAQoQQ2hhbGxlbmdlQ2hhbmdlZBIwCgRraW5kGAEgASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEgoKAmlkGAIgASgEEh8KAmJ5GAMgASgLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXRpdGxlGAQgASgJImIKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEgwKCFJFQ0VJVkVEEAESDAoIQUNDRVBURUQQAhIMCghERUNMSU5FRBADEg0KCVdJVEhEUkFXThAEEgsKB0VYUElSRUQQBSLMAQoLUm91bmRSZXN1bHQSDQoFdGFibGUYASABKAQSDAoEZ2FtZRgCIAEoCRINCgV0aXRsZRgDIAEoCRIkCgVzZWF0cxgEIAMoCzIVLnRlYWhvdXNlLnYxLlNlYXRJbmZvEgwKBHNlYXQYBSABKA0SDgoGdG90YWxzGAYgAygDEg4KBnBsYWNlcxgHIAMoDRIOCgZ2b2lkZWQYCCABKAgSLQoMc2VhdF9yZXN1bHRzGAkgAygLMhcudGVhaG91c2UudjEuU2VhdFJlc3VsdCJACg5SZW1hdGNoT2ZmZXJlZBINCgV0YWJsZRgBIAEoBBIfCgJieRgCIAEoCzITLnRlYWhvdXNlLnYxLlBlcnNvbiI+Cg9SZW1hdGNoRGVjbGluZWQSDQoFdGFibGUYASABKAQSDgoGcGxheWVyGAIgASgEEgwKBGxlZnQYAyABKAgiywEKB1dhdGNoZWQSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRIMCgRmcm9tGAMgASgNEicKBWl0ZW1zGAQgAygLMhgudGVhaG91c2UudjEuV2F0Y2hlZEl0ZW0SDAoEb3ZlchgFIAEoCBIjCgRzYWlkGAYgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSEwoLdHVybl9hZ2VfbXMYByABKA0SJAoHc2lnbmFscxgIIAMoCzITLnRlYWhvdXNlLnYxLlNpZ25hbCJnCgtXYXRjaGVkSXRlbRImCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3SAASKAoFZXZlbnQYAiABKAsyFy50ZWFob3VzZS52MS5UYWJsZUV2ZW50SABCBgoEYm9keSIICgZNaXNzZWQiKgoLTWFpbnRlbmFuY2USDQoFaW5fbXMYASABKA0SDAoEb3ZlchgCIAEoCCIYCgdSZW5ld2VkEg0KBXRva2VuGAEgASgJIiYKB1dhaXRpbmcSDQoFdGFibGUYASABKAQSDAoEb3ZlchgCIAEoCCIXCgZNb3ZpbmcSDQoFdGFibGUYASABKAQiGwoKVW5wbGF5YWJsZRINCgV0YWJsZRgBIAEoBCLKAQoIUHJvZ3Jlc3MSDgoGdGlja2V0GAEgASgEEhEKCXdhaXRlZF9tcxgCIAEoDRIOCgZwZW9wbGUYAyABKA0SDQoFc2VhdHMYBCABKA0SEgoKYm90c19pbl9tcxgFIAEoDRIPCgd3YWl0X21zGAYgASgNEhEKCW1pbl9zZWF0cxgHIAEoDRIUCgxzdGFydHNfaW5fbXMYCCABKA0SDAoEZnVsbBgJIAEoCBINCgVwbGFjZRgKIAEoDRIRCgl1bnNldHRsZWQYCyABKAgiNgoHTWF0Y2hlZBIOCgZ0aWNrZXQYASABKAQSDQoFdGFibGUYAiABKAQSDAoEb3BlbhgDIAEoCCI7CghVbnF1ZXVlZBIOCgZ0aWNrZXQYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiOgoIRGV0YWNoZWQSDQoFdGFibGUYASABKAQSHwoEY29kZRgCIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUivQcKClRhYmxlRXZlbnQSJQoGb3BlbmVkGAEgASgLMhMudGVhaG91c2UudjEuT3BlbmVkSAASMAoMaGFuZF9zdGFydGVkGAIgASgLMhgudGVhaG91c2UudjEuSGFuZFN0YXJ0ZWRIABIOCgRnYW1lGAMgASgMSAASJQoGcHJvbXB0GAQgASgLMhMudGVhaG91c2UudjEuUHJvbXB0SAASMQoJYXV0b19wbGF5GAUgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkSAASLAoKaGFuZF9lbmRlZBgGIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZEgAEjAKDGhhbmRfc2V0dGxlZBgHIAEoCzIYLnRlYWhvdXNlLnYxLkhhbmRTZXR0bGVkSAASLgoLcm91bmRfZW5kZWQYCCABKAsyFy50ZWFob3VzZS52MS5Sb3VuZEVuZGVkSAASKQoIcmVsZWFzZWQYCSABKAsyFS50ZWFob3VzZS52MS5SZWxlYXNlZEgAEisKCWNvbW1pdHRlZBgKIAEoCzIWLnRlYWhvdXNlLnYxLkNvbW1pdHRlZEgAEicKB2RlbGF5ZWQYCyABKAsyFC50ZWFob3VzZS52MS5EZWxheWVkSAASMAoMc2VhdF9jaGFuZ2VkGAwgASgLMhgudGVhaG91c2UudjEuU2VhdENoYW5nZWRIABIjCgVyZWFkeRgNIAEoCzISLnRlYWhvdXNlLnYxLlJlYWR5SAASKwoJcHJvbG9uZ2VkGA4gASgLMhYudGVhaG91c2UudjEuUHJvbG9uZ2VkSAASKQoIcmVzaWduZWQYECABKAsyFS50ZWFob3VzZS52MS5SZXNpZ25lZEgAEiUKBmNsb3NlZBgRIAEoCzITLnRlYWhvdXNlLnYxLkNsb3NlZEgAEiUKBnBhdXNlZBgSIAEoCzITLnRlYWhvdXNlLnYxLlBhdXNlZEgAEicKB3NlYXRpbmcYEyABKAsyFC50ZWFob3VzZS52MS5TZWF0aW5nSAASLgoLc2VhdF9zdGF0dXMYFCABKAsyFy50ZWFob3VzZS52MS5TZWF0U3RhdHVzSAASLAoKZHJhd19vZmZlchgVIAEoCzIWLnRlYWhvdXNlLnYxLkRyYXdPZmZlckgAEi4KC2VuZF9kZWxheWVkGBYgASgLMhcudGVhaG91c2UudjEuRW5kRGVsYXllZEgAEh8KBHR1cm4YDyABKAsyES50ZWFob3VzZS52MS5UdXJuQgYKBGJvZHki8gIKBk9wZW5lZBIMCgRnYW1lGAEgASgJEg0KBXJ1bGVzGAIgASgMEiQKBXNlYXRzGAMgAygLMhUudGVhaG91c2UudjEuU2VhdEluZm8SDQoFaGFuZHMYBCABKA0SDQoFc3Rha2UYBSABKA0SIgoGbGltaXRzGAYgAygLMhIudGVhaG91c2UudjEuTGltaXQSEgoKcmVzZXJ2ZV9tcxgHIAEoDRIMCgRqc29uGAggASgIEg8KB3Njb3JpbmcYCSABKAkSFAoMaW5jcmVtZW50X21zGAogASgNEg0KBXRpdGxlGAsgASgJEg0KBXdhaXRzGAwgASgIEg0KBW1hdGNoGA0gASgEEhMKC2RyYXdfb2ZmZXJzGA4gASgIEg4KBmFib3J0cxgPIAEoCBISCgpvcGVuX2VuZGVkGBAgASgIEg4KBmNoYWlycxgRIAEoDRIRCgltaW5fc2VhdHMYEiABKA0SEQoJdW53YXRjaGVkGBogASgIIjsKBUxpbWl0EhAKCHF1ZXN0aW9uGAEgASgJEhAKCGxpbWl0X21zGAIgASgNEg4KBnNlY3JldBgDIAEoCCJnCghTZWF0SW5mbxIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIQCghzdHJlbmd0aBgDIAEoDRIOCgZyYXRpbmcYBCABKAMSDAoEdGVhbRgFIAEoDRINCgVjaGFpchgGIAEoDSIpCgtTZWF0Q2hhbmdlZBIMCgRzZWF0GAEgASgNEgwKBGhlcmUYAiABKAgiwAEKB1NlYXRpbmcSJAoFc2VhdHMYASADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIOCgZ0b3RhbHMYAiADKAMSEQoEc2VhdBgDIAEoDUgAiAEBEhAKCHJlc2VhdGVkGAQgASgIEioKCmJ5c3RhbmRlcnMYBSADKAsyFi50ZWFob3VzZS52MS5CeXN0YW5kZXISDwoHdG9vX2ZldxgGIAEoCBIUCgxtb3ZlX29mZmVyZWQYByABKAhCBwoFX3NlYXQiUQoJQnlzdGFuZGVyEiMKBGluZm8YASABKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxINCgV0b3RhbBgCIAEoAxIQCghzaXRzX291dBgDIAEoCCJbCgpTZWF0U3RhdHVzEgwKBHNlYXQYASABKA0SEAoIZmluaXNoZWQYAiABKAgSDAoEbGVmdBgDIAEoCBIQCghzaXRzX291dBgEIAEoCBINCgVtb3ZlZBgFIAEoCCJECglEcmF3T2ZmZXISDQoFc2VhdHMYASADKA0SGAoLZGVjbGluZWRfYnkYAiABKA1IAIgBAUIOCgxfZGVjbGluZWRfYnkiIwoFUmVhZHkSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNIhgKBkNsb3NlZBIOCgZwcm9tcHQYASABKAQiFgoGUGF1c2VkEgwKBG92ZXIYASABKAgiGAoIUmVzaWduZWQSDAoEc2VhdBgBIAEoDSKLAQoEVHVybhINCgVzZWF0cxgBIAMoDRIQCghsaW1pdF9tcxgCIAEoDRISCgpyZXNlcnZlX21zGAMgASgNEiYKBmNsb2NrcxgEIAMoCzIWLnRlYWhvdXNlLnYxLlNlYXRDbG9jaxIQCghwaGFzZV9tcxgFIAEoDRIUCgxyZWNvbm5lY3RpbmcYBiADKA0iQgoJU2VhdENsb2NrEhAKCGxpbWl0X21zGAEgASgNEhIKCnJlc2VydmVfbXMYAiABKA0SDwoHcnVubmluZxgDIAEoCCJBCglQcm9sb25nZWQSDgoGcHJvbXB0GAEgASgEEhAKCGxpbWl0X21zGAIgASgNEhIKCnJlc2VydmVfbXMYAyABKA0iPgoJQ29tbWl0dGVkEgwKBGhhbmQYASABKA0SEgoKY29tbWl0bWVudBgCIAEoDBIPCgd3YWl0X21zGAMgASgNIioKB0RlbGF5ZWQSHwoEY29kZRgBIAEoDjIRLnRlYWhvdXNlLnYxLkNvZGUiDAoKRW5kRGVsYXllZCIrCgtIYW5kU3RhcnRlZBIMCgRoYW5kGAEgASgNEg4KBmRlYWxlchgCIAEoDSJOCgZQcm9tcHQSEAoIbGltaXRfbXMYASABKA0SDAoEZ2FtZRgCIAEoDBISCgpyZXNlcnZlX21zGAMgASgNEhAKCG9wdGlvbmFsGAQgASgIIrMBCg9BdXRvUGxheUNoYW5nZWQSDAoEc2VhdBgBIAEoDRIKCgJvbhgCIAEoCBIzCgZyZWFzb24YAyABKA4yIy50ZWFob3VzZS52MS5BdXRvUGxheUNoYW5nZWQuUmVhc29uIlEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABIJCgVBU0tFRBABEggKBEFXQVkQAhIMCghUSU1FT1VUUxADEgwKCEFOU1dFUkVEEAQiZQoJSGFuZEVuZGVkEgwKBGhhbmQYASABKA0SDgoGc2NvcmVzGAIgAygDEg4KBnRvdGFscxgDIAMoAxIMCgRnYW1lGAQgASgMEg0KBXJhbmtzGAUgAygNEg0KBWRyYXduGAYgASgIIhsKC0hhbmRTZXR0bGVkEgwKBGhhbmQYASABKA0itgIKClJvdW5kRW5kZWQSDgoGdG90YWxzGAEgAygDEg4KBnZvaWRlZBgCIAEoCBInCghyZXZlYWxlZBgDIAMoCzIVLnRlYWhvdXNlLnYxLlJldmVhbGVkEg4KBnBsYWNlcxgEIAMoDRIOCgZyZWFzb24YBSABKAkSIwoGZW5kaW5nGAYgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEgwKBHZpZXcYByABKAwSDwoHdW5yYXRlZBgIIAEoCBINCgVkcmF3bhgJIAEoCBIPCgdhYm9ydGVkGAogASgIEhYKDnVucmF0ZWRfcmVhc29uGAsgASgJEhQKDGxvc3Rfb25fdGltZRgMIAMoDRItCgxzZWF0X3Jlc3VsdHMYDSADKAsyFy50ZWFob3VzZS52MS5TZWF0UmVzdWx0In8KClNlYXRSZXN1bHQSEAoIcmVzaWduZWQYASABKAgSEQoJZm9yZmVpdGVkGAIgASgIEg0KBW1vdmVzGAMgASgNEhIKCmF1dG9fbW92ZXMYBCABKA0SKQoGcmF0aW5nGAUgASgLMhkudGVhaG91c2UudjEuUmF0aW5nQ2hhbmdlIi0KDFJhdGluZ0NoYW5nZRIOCgZiZWZvcmUYASABKAMSDQoFYWZ0ZXIYAiABKAMiRgoIUmV2ZWFsZWQSDAoEaGFuZBgBIAEoDRIMCgRzZWVkGAIgASgMEg4KBm5vbmNlcxgDIAMoDBIOCgZkZWFsZXIYBCABKA0iKgoIUmVsZWFzZWQSDgoGcmVhc29uGAEgASgJEg4KBnRpY2tldBgCIAEoBCIpCghVbnNlYXRlZBINCgV0YWJsZRgBIAEoBBIOCgZyZWFzb24YAiABKAki8wcKCVRhYmxlVmlldxIjCgZvcGVuZWQYASABKAsyEy50ZWFob3VzZS52MS5PcGVuZWQSDAoEaGFuZBgCIAEoDRIOCgZkZWFsZXIYAyABKA0SDgoGdG90YWxzGAQgAygDEhEKCWF1dG9fcGxheRgFIAMoCBIMCgRnYW1lGAYgASgMEicKBnByb21wdBgHIAEoCzIXLnRlYWhvdXNlLnYxLk9wZW5Qcm9tcHQSEwoLcm91bmRfZW5kZWQYCCABKAgSEAoIcmVsZWFzZWQYCSABKAgSDAoEc2VhdBgKIAEoDRITCgtuZXh0X251bWJlchgLIAEoBBIOCgZ2b2lkZWQYDCABKAgSKQoJY29tbWl0dGVkGA0gASgLMhYudGVhaG91c2UudjEuQ29tbWl0dGVkEicKCHJldmVhbGVkGA4gAygLMhUudGVhaG91c2UudjEuUmV2ZWFsZWQSJQoHZGVsYXllZBgPIAEoCzIULnRlYWhvdXNlLnYxLkRlbGF5ZWQSDAoEaGVyZRgQIAMoCBINCgVyZWFkeRgRIAMoCBIfCgR0dXJuGBIgASgLMhEudGVhaG91c2UudjEuVHVybhIQCghyZXNpZ25lZBgTIAMoCBIOCgZyZWFzb24YFCABKAkSIwoGZW5kaW5nGBUgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnBsYWNlcxgWIAMoDRISCgpmaW5hbF92aWV3GBcgASgMEg8KB3VucmF0ZWQYGCABKAgSGAoQcmVzdG9yZWRfdW5peF9tcxgZIAEoAxIOCgZwYXVzZWQYGiABKAgSJQoHc2VhdGluZxgbIAEoCzIULnRlYWhvdXNlLnYxLlNlYXRpbmcSKQoIc3RhdHVzZXMYHCADKAsyFy50ZWFob3VzZS52MS5TZWF0U3RhdHVzEioKCmRyYXdfb2ZmZXIYHSABKAsyFi50ZWFob3VzZS52MS5EcmF3T2ZmZXISDQoFZHJhd24YHiABKAgSDwoHYWJvcnRlZBgfIAEoCBIrCghwcmV2aW91cxggIAEoCzIZLnRlYWhvdXNlLnYxLlByZXZpb3VzSGFuZBImCgdyZWxlYXNlGCEgASgLMhUudGVhaG91c2UudjEuUmVsZWFzZWQSFgoOdW5yYXRlZF9yZWFzb24YIiABKAkSFAoMbG9zdF9vbl90aW1lGCMgAygNEisKCGZpbmlzaGVkGCQgASgLMhkudGVhaG91c2UudjEuRmluaXNoZWRIYW5kEi0KDHNlYXRfcmVzdWx0cxglIAMoCzIXLnRlYWhvdXNlLnYxLlNlYXRSZXN1bHQSEwoLZW5kX2RlbGF5ZWQYJiABKAgiRgoMRmluaXNoZWRIYW5kEiUKBWVuZGVkGAEgASgLMhYudGVhaG91c2UudjEuSGFuZEVuZGVkEg8KB3NldHRsZWQYAiABKAgiQQoKT3BlblByb21wdBIOCgZudW1iZXIYASABKAQSIwoGcHJvbXB0GAIgASgLMhMudGVhaG91c2UudjEuUHJvbXB0IkMKDFByZXZpb3VzSGFuZBIlCgVlbmRlZBgBIAEoCzIWLnRlYWhvdXNlLnYxLkhhbmRFbmRlZBIMCgR2aWV3GAIgASgMKk8KA091dBITCg9PVVRfVU5TUEVDSUZJRUQQABIQCgxPVVRfUkVTSUdORUQQARIPCgtPVVRfVElNRU9VVBACEhAKDE9VVF9GSU5JU0hFRBADKnIKBkVuZGluZxIWChJFTkRJTkdfVU5TUEVDSUZJRUQQABIRCg1FTkRJTkdfUExBWUVEEAESEgoORU5ESU5HX1RJTUVPVVQQAhIWChJFTkRJTkdfUkVTSUdOQVRJT04QAxIRCg1FTkRJTkdfVk9JREVEEARCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
+		j,
 		D,
+		k,
+		A
+	]), fu = /*@__PURE__*/ S(M, 0), pu = /*@__PURE__*/ S(M, 1), N = /* @__PURE__ */ function(e) {
+		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.STARTED = 1] = "STARTED", e[e.YOUR_TURN = 2] = "YOUR_TURN", e[e.FINISHED = 3] = "FINISHED", e[e.UNQUEUED = 4] = "UNQUEUED", e;
+	}({}), mu = /*@__PURE__*/ C(M, 1, 0), hu = /*@__PURE__*/ S(M, 2), gu = /*@__PURE__*/ S(M, 3), _u = /* @__PURE__ */ function(e) {
+		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.RECEIVED = 1] = "RECEIVED", e[e.ACCEPTED = 2] = "ACCEPTED", e[e.DECLINED = 3] = "DECLINED", e[e.WITHDRAWN = 4] = "WITHDRAWN", e[e.EXPIRED = 5] = "EXPIRED", e;
+	}({}), vu = /*@__PURE__*/ C(M, 3, 0), yu = /*@__PURE__*/ S(M, 4), bu = /*@__PURE__*/ S(M, 5), xu = /*@__PURE__*/ S(M, 6), Su = /*@__PURE__*/ S(M, 7), Cu = /*@__PURE__*/ S(M, 8), wu = /*@__PURE__*/ S(M, 9), Tu = /*@__PURE__*/ S(M, 10), Eu = /*@__PURE__*/ S(M, 11), ed = /*@__PURE__*/ S(M, 12), td = /*@__PURE__*/ S(M, 13), nd = /*@__PURE__*/ S(M, 14), rd = /*@__PURE__*/ S(M, 15), id = /*@__PURE__*/ S(M, 16), ad = /*@__PURE__*/ S(M, 17), od = /*@__PURE__*/ S(M, 18), sd = /*@__PURE__*/ S(M, 19), cd = /*@__PURE__*/ S(M, 20), ld = /*@__PURE__*/ S(M, 21), ud = /*@__PURE__*/ S(M, 22), dd = /*@__PURE__*/ S(M, 23), fd = /*@__PURE__*/ S(M, 24), pd = /*@__PURE__*/ S(M, 25), md = /*@__PURE__*/ S(M, 26), hd = /*@__PURE__*/ S(M, 27), gd = /*@__PURE__*/ S(M, 28), _d = /*@__PURE__*/ S(M, 29), vd = /*@__PURE__*/ S(M, 30), yd = /*@__PURE__*/ S(M, 31), bd = /*@__PURE__*/ S(M, 32), xd = /*@__PURE__*/ S(M, 33), Sd = /*@__PURE__*/ S(M, 34), Cd = /*@__PURE__*/ S(M, 35), wd = /*@__PURE__*/ S(M, 36), Td = /*@__PURE__*/ S(M, 37), Ed = /*@__PURE__*/ S(M, 38), ef = /*@__PURE__*/ S(M, 39), tf = /*@__PURE__*/ S(M, 40), nf = /* @__PURE__ */ function(e) {
+		return e[e.REASON_UNSPECIFIED = 0] = "REASON_UNSPECIFIED", e[e.ASKED = 1] = "ASKED", e[e.AWAY = 2] = "AWAY", e[e.TIMEOUTS = 3] = "TIMEOUTS", e[e.ANSWERED = 4] = "ANSWERED", e;
+	}({}), rf = /*@__PURE__*/ C(M, 40, 0), af = /*@__PURE__*/ S(M, 41), of = /*@__PURE__*/ S(M, 42), sf = /*@__PURE__*/ S(M, 43), cf = /*@__PURE__*/ S(M, 44), lf = /*@__PURE__*/ S(M, 45), uf = /*@__PURE__*/ S(M, 46), df = /*@__PURE__*/ S(M, 47), ff = /*@__PURE__*/ S(M, 48), pf = /*@__PURE__*/ S(M, 49), mf = /*@__PURE__*/ S(M, 50), hf = /*@__PURE__*/ S(M, 51), gf = /*@__PURE__*/ S(M, 52), _f = /* @__PURE__ */ function(e) {
+		return e[e.UNSPECIFIED = 0] = "UNSPECIFIED", e[e.RESIGNED = 1] = "RESIGNED", e[e.TIMEOUT = 2] = "TIMEOUT", e[e.FINISHED = 3] = "FINISHED", e;
+	}({}), vf = /*@__PURE__*/ C(M, 0), yf = /* @__PURE__ */ function(e) {
+		return e[e.UNSPECIFIED = 0] = "UNSPECIFIED", e[e.PLAYED = 1] = "PLAYED", e[e.TIMEOUT = 2] = "TIMEOUT", e[e.RESIGNATION = 3] = "RESIGNATION", e[e.VOIDED = 4] = "VOIDED", e;
+	}({}), bf = /*@__PURE__*/ C(M, 1);
+})), P, Sf, Cf, wf, Tf, Ef, ep, tp, np, rp, ip, ap, op, sp, cp, lp, up, dp, fp, pp, mp, hp, gp, _p, vp, yp, bp, xp, Sp, Cp, wp, Tp, Ep, em, tm, nm, rm, im, am, om, sm, cm, lm, um, dm, fm, pm, mm, hm, gm, _m, vm, ym, bm, xm, Sm, Cm, wm, Tm, Em, eh, th, nh, rh, ih, ah, oh, sh, ch, lh, uh, dh, fh, ph, mh, hh, gh, _h, vh, yh, bh, xh, Sh, F, Ch, wh, Th, Eh, eg, tg = e((() => {
+	E(), yc(), rl(), iu(), xf(), P = /*@__PURE__*/ T("Ch1wa2cvd2lyZS93aXJlcGIvbWV0aG9kcy5wcm90bxILdGVhaG91c2UudjEiHAoMR3Vlc3RSZXF1ZXN0EgwKBG5hbWUYASABKAkiTgoNUmVzdW1lUmVxdWVzdBINCgV0b2tlbhgBIAEoCRIOCgZkZXZpY2UYAiABKAYSDwoHYXR0ZW1wdBgDIAEoBBINCgVlcG9jaBgEIAEoBCI+CgxMb2dpblJlcXVlc3QSDAoEbmFtZRgBIAEoCRIQCghwYXNzd29yZBgCIAEoCRIOCgZkZXZpY2UYAyABKAkiTAoLT2lkY1JlcXVlc3QSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEg0KBXRva2VuGAMgASgJEgwKBG5hbWUYBSABKAkiSAoISHR0cE9pZGMSEAoIaWRfdG9rZW4YASABKAkSDgoGZGV2aWNlGAIgASgJEgwKBGxpbmsYBCABKAgSDAoEbmFtZRgFIAEoCSJQChBBdXRob3JpemVSZXF1ZXN0Eg4KBmlzc3VlchgBIAEoCRIUCgxyZWRpcmVjdF91cmkYAiABKAkSFgoOcmVhdXRoZW50aWNhdGUYAyABKAgiLwoOQXV0aG9yaXplUmVwbHkSCwoDdXJsGAEgASgJEhAKCHZlcmlmaWVyGAIgASgJIlsKD0V4Y2hhbmdlUmVxdWVzdBIOCgZpc3N1ZXIYASABKAkSFAoMcmVkaXJlY3RfdXJpGAIgASgJEhAKCHZlcmlmaWVyGAMgASgJEhAKCHJlc3BvbnNlGAQgASgJIi8KDUV4Y2hhbmdlUmVwbHkSEAoIaWRfdG9rZW4YASABKAkSDAoEbmFtZRgCIAEoCSJACgxPaWRjUHJvdmlkZXISDgoGaXNzdWVyGAEgASgJEg0KBWxhYmVsGAIgASgJEhEKCWxvZ2luX3VybBgDIAEoCSIUChJBdXRoT3B0aW9uc1JlcXVlc3QirQEKEEF1dGhPcHRpb25zUmVwbHkSDQoFZ3Vlc3QYASABKAgSEAoIcGFzc3dvcmQYAiABKAgSDAoEb2lkYxgDIAEoCBISCgpvaWRjX2xhYmVsGAQgASgJEhYKDm9pZGNfbG9naW5fdXJsGAUgASgJEhAKCGRpc2FibGVkGAYgAygJEiwKCXByb3ZpZGVycxgKIAMoCzIZLnRlYWhvdXNlLnYxLk9pZGNQcm92aWRlciIzCgpBcHBSZXF1ZXN0EgwKBGpzb24YASABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAIgASgJIhgKCEFwcFJlcGx5EgwKBGpzb24YASABKAki6gIKCkxvZ2luUmVwbHkSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSDQoFdG9rZW4YAyABKAkSDQoFZXBvY2gYBCABKAQSDgoGdGlja2V0GAUgASgEEg0KBXRhYmxlGAYgASgEEicKCHVucXVldWVkGAkgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQSDAoEcm9vbRgLIAEoDRIRCgllbmRzX3VuaXgYCiABKAMSJwoIdW5zZWF0ZWQYDCABKAsyFS50ZWFob3VzZS52MS5VbnNlYXRlZBIoCglsZWZ0X3Jvb20YDSABKAsyFS50ZWFob3VzZS52MS5Sb29tTGVmdBIvCg1taXNzZWRfcmVzdWx0GA4gASgLMhgudGVhaG91c2UudjEuUm91bmRSZXN1bHQSMwoOcmVtYXRjaF9vZmZlcnMYDyADKAsyGy50ZWFob3VzZS52MS5SZW1hdGNoT2ZmZXJlZCIMCgpIdHRwUmVzdW1lIj4KDEh0dHBSZWdpc3RlchIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJEg4KBmRldmljZRgDIAEoCSKIAQoJSHR0cExvZ2luEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhMKBmFjY2VzcxgDIAEoCUgAiAEBEhsKDmFjY2Vzc19zZWNvbmRzGAQgASgNSAGIAQESDQoFZ3Vlc3QYBSABKAhCCQoHX2FjY2Vzc0IRCg9fYWNjZXNzX3NlY29uZHMiEQoPU2V0dGluZ3NSZXF1ZXN0InoKDVNldHRpbmdzUmVwbHkSDAoEbmFtZRgBIAEoCRIUCgxjcmVhdGVkX3VuaXgYAiABKAMSDQoFY29kZXMYAyABKA0SJAoHZGV2aWNlcxgEIAMoCzITLnRlYWhvdXNlLnYxLkRldmljZRIQCghleHRlcm5hbBgFIAEoCCJECgZEZXZpY2USCgoCaWQYASABKAQSDAoEbmFtZRgCIAEoCRISCgpzaW5jZV91bml4GAMgASgDEgwKBGhlcmUYBCABKAgiLwoNUmVuYW1lUmVxdWVzdBIMCgRuYW1lGAEgASgJEhAKCHBhc3N3b3JkGAIgASgJIhsKC1JlbmFtZVJlcGx5EgwKBG5hbWUYASABKAkiMQoPUGFzc3dvcmRSZXF1ZXN0EhAKCHBhc3N3b3JkGAEgASgJEgwKBG5leHQYAiABKAkiDwoNUGFzc3dvcmRSZXBseSIgCgxDb2Rlc1JlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiGwoKQ29kZXNSZXBseRINCgVjb2RlcxgBIAMoCSIgCg5TaWduT3V0UmVxdWVzdBIOCgZkZXZpY2UYASABKAQiDgoMU2lnbk91dFJlcGx5IiEKDURlbGV0ZVJlcXVlc3QSEAoIcGFzc3dvcmQYASABKAkiDQoLRGVsZXRlUmVwbHkiDQoLQm90c1JlcXVlc3QiKwoJQm90c1JlcGx5Eh4KBGJvdHMYASADKAsyEC50ZWFob3VzZS52MS5Cb3QiSwoDQm90Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEhQKDGNyZWF0ZWRfdW5peBgDIAEoAxIQCghwcm9ncmFtcxgEIAEoDSIeCg5NYWtlQm90UmVxdWVzdBIMCgRuYW1lGAEgASgJIikKDE1ha2VCb3RSZXBseRIMCgRuYW1lGAEgASgJEgsKA2tleRgCIAEoCSIgCg5Ecm9wQm90UmVxdWVzdBIOCgZwbGF5ZXIYASABKAQiDgoMRHJvcEJvdFJlcGx5Ig8KDUxvZ291dFJlcXVlc3QiDQoLTG9nb3V0UmVwbHkiWAoLSm9pblJlcXVlc3QSDgoGbnVtYmVyGAEgASgEEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFc3Rha2UYBCABKA0SDQoFaGFuZHMYBSABKA0iWgoJSm9pblJlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBINCgVmbG9vchgDIAEoBBIOCgZwb2ludHMYBCABKAMSDwoHd2FpdF9tcxgFIAEoDSIvCg1DYW5jZWxSZXF1ZXN0Eg4KBm51bWJlchgBIAEoBBIOCgZ0aWNrZXQYAiABKAQiHAoLQ2FuY2VsUmVwbHkSDQoFdGFibGUYASABKAQiEQoPV2l0aGRyYXdSZXF1ZXN0Ig8KDVdpdGhkcmF3UmVwbHkiEAoOQmluZGluZ1JlcXVlc3QifwoMQmluZGluZ1JlcGx5Eg4KBnRpY2tldBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCghwcm9ncmVzcxgDIAEoCzIVLnRlYWhvdXNlLnYxLlByb2dyZXNzEicKCHVucXVldWVkGAQgASgLMhUudGVhaG91c2UudjEuVW5xdWV1ZWQiDQoLTGlzdFJlcXVlc3QiYwoJTGlzdFJlcGx5EiYKBnF1ZXVlcxgBIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbxIuCg5jb3JyZXNwb25kZW5jZRgCIAMoCzIWLnRlYWhvdXNlLnYxLlF1ZXVlSW5mbyKJAgoJUXVldWVJbmZvEgwKBG5hbWUYASABKAkSJAoFbW9kZXMYAiADKAsyFS50ZWFob3VzZS52MS5Nb2RlSW5mbxIVCg1ib3RzX2FmdGVyX21zGAUgASgNEg4KBnN0YWtlcxgGIAMoDRINCgVoYW5kcxgHIAMoDRINCgVhbG9uZRgIIAEoCBIPCgd1bnRpbWVkGAkgASgIEhQKDG9wZW5fdG9fYm90cxgKIAEoCBIWCg5zdGFydF9hZnRlcl9tcxgLIAEoDRIPCgd0dXJuX21zGAwgASgNEg0KBXJhdGVkGA0gASgIEhgKEHJhdGVkX2NoYWxsZW5nZXMYDiABKAhKBAgDEARKBAgEEAUiggMKCE1vZGVJbmZvEgwKBG5hbWUYASABKAkSDAoEZ2FtZRgCIAEoCRINCgVzZWF0cxgDIAEoDRINCgVydWxlcxgEIAEoDBIPCgd3YWl0aW5nGAUgASgNEg8KB3BsYXlpbmcYBiABKA0SJQoHZm9ybWluZxgHIAMoCzIULnRlYWhvdXNlLnYxLkZvcm1pbmcSDQoFZmxvb3IYCCABKA0SEQoJbWluX3NlYXRzGAkgASgNEgwKBGpzb24YCiABKAgSDwoHc2NvcmluZxgLIAEoCRIPCgdub19ib3RzGAwgASgIEg0KBXRpdGxlGA0gASgJEgwKBGhlbHAYDiABKAkSDQoFaGFuZHMYDyABKA0SDQoFdGVhbXMYECADKA0SFQoNdW50aW1lZF9yb29tcxgRIAEoCBISCgp0YWtlc19kYXRhGBIgASgIEhMKC3JhdGluZ19tb2RlGBMgASgJEhIKCm9wZW5fc2VhdHMYFCABKAgSEgoKb3Blbl9lbmRlZBgVIAEoCCJZCgdGb3JtaW5nEg0KBXN0YWtlGAEgASgNEg0KBWhhbmRzGAIgASgNEg8KB3dhaXRpbmcYAyABKA0SDgoGcGVvcGxlGAQgASgNEg8KB3dhaXRfbXMYBSABKA0iIwoNQXR0YWNoUmVxdWVzdBISCgpsYXN0X2V2ZW50GAEgASgEImUKC0F0dGFjaFJlcGx5EgwKBHNlYXQYASABKA0SEwoLbmV4dF9udW1iZXIYAiABKAQSEgoKbGFzdF9ldmVudBgDIAEoBBINCgVtYXRjaBgEIAEoBBIQCgh3YXRjaGluZxgFIAEoCCIPCg1EZXRhY2hSZXF1ZXN0Ig0KC0RldGFjaFJlcGx5IssBCgtNb3ZlUmVxdWVzdBIOCgZudW1iZXIYASABKAQSDgoGcHJvbXB0GAIgASgEEgwKBG1vdmUYAyABKAwSKAoJYXV0b19wbGF5GAQgASgOMhUudGVhaG91c2UudjEuQXV0b1BsYXkSDQoFbm9uY2UYBSABKAwSDAoEaGFuZBgGIAEoDRINCgVyZWFkeRgHIAEoDRIOCgZyZXNpZ24YCCABKAgSKAoGYWN0aW9uGAkgASgOMhgudGVhaG91c2UudjEuVGFibGVBY3Rpb24iIAoJTW92ZVJlcGx5EhMKC25leHRfbnVtYmVyGAEgASgEIjkKDVJlcG9ydFJlcXVlc3QSDAoEc2VhdBgBIAEoDRIMCgRoYW5kGAIgASgNEgwKBHRleHQYAyABKAkiDQoLUmVwb3J0UmVwbHkiDgoMV2F0Y2hSZXF1ZXN0IkUKCldhdGNoUmVwbHkSJQoHd2F0Y2hlZBgBIAEoCzIULnRlYWhvdXNlLnYxLldhdGNoZWQSEAoIZGVsYXlfbXMYAiABKA0iEAoOVW53YXRjaFJlcXVlc3QiDgoMVW53YXRjaFJlcGx5Ig4KDExlYXZlUmVxdWVzdCIMCgpMZWF2ZVJlcGx5IhAKDlJlY29yZHNSZXF1ZXN0Ir4BCgxSZWNvcmRzUmVwbHkSLwoLaW52ZW50b3JpZXMYASADKAsyGi50ZWFob3VzZS52MS5HYW1lSW52ZW50b3J5EigKB3JhdGluZ3MYAiADKAsyFy50ZWFob3VzZS52MS5Nb2RlUmF0aW5nEicKBWRhaWx5GAMgAygLMhgudGVhaG91c2UudjEuRGFpbHlSZXN1bHQSKgoGbG9naW5zGAQgAygLMhoudGVhaG91c2UudjEuUHJvdmlkZXJMb2dpbiIrCg1HYW1lSW52ZW50b3J5EgwKBGdhbWUYASABKAkSDAoEanNvbhgCIAEoCSIqCgpNb2RlUmF0aW5nEgwKBG1vZGUYASABKAkSDgoGcmF0aW5nGAIgASgDIjAKDVByb3ZpZGVyTG9naW4SDgoGaXNzdWVyGAEgASgJEg8KB3N1YmplY3QYAiABKAkiEAoOUHJvZmlsZVJlcXVlc3QiagoMUHJvZmlsZVJlcGx5Eg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg4KBnJhdGluZxgDIAEoAxINCgVzY29yZRgEIAEoAxINCgVoYW5kcxgFIAEoBBIOCgZwb2ludHMYBiABKAMiLQoMSGFuZHNSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNEg4KBmJlZm9yZRgCIAEoBCIyCgpIYW5kc1JlcGx5EiQKBWhhbmRzGAEgAygLMhUudGVhaG91c2UudjEuSGFuZExpbmUiiwIKCEhhbmRMaW5lEgoKAmlkGAEgASgEEg0KBXRhYmxlGAIgASgEEgwKBGhhbmQYAyABKA0SDAoEc2VhdBgEIAEoDRINCgVzY29yZRgFIAEoAxIYChBmaW5pc2hlZF91bml4X21zGAYgASgDEg0KBXF1ZXVlGAcgASgJEgwKBGdhbWUYCCABKAkSJgoJb3Bwb25lbnRzGAkgAygLMhMudGVhaG91c2UudjEuUGVyc29uEg0KBXBsYWNlGAogASgNEhoKDXJhdGluZ19jaGFuZ2UYCyABKBJIAIgBARIOCgZwbGFjZXMYDSADKA0SDQoFbWF0Y2gYDCABKARCEAoOX3JhdGluZ19jaGFuZ2UidwoMQm9hcmRSZXF1ZXN0Eg0KBWJvYXJkGAEgASgJEgwKBG1vZGUYAiABKAkSDAoEZnJvbRgDIAEoDRINCgVsaW1pdBgEIAEoDRIOCgZhcm91bmQYBSABKA0SDQoFYW1vbmcYBiABKAkSDgoGYmVmb3JlGAcgASgNIsQBCgpCb2FyZFJlcGx5EiUKBWxpbmVzGAEgAygLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg8KB3BsYXllcnMYAiABKAQSIwoDb3duGAMgASgLMhYudGVhaG91c2UudjEuQm9hcmRMaW5lEg0KBW1vZGVzGAQgAygJEhUKDXVudGlsX3VuaXhfbXMYBSABKAMSDwoHcGFydGlhbBgGIAEoCBIPCgdlYXJsaWVyGAcgASgNEhEKCWZpcnN0X2RheRgIIAEoDSJHCglCb2FyZExpbmUSDQoFcGxhY2UYASABKAQSDgoGcGxheWVyGAIgASgEEgwKBG5hbWUYAyABKAkSDQoFdmFsdWUYBCABKAMiSgoLSGFuZFJlcXVlc3QSDQoFdGFibGUYASABKAQSDAoEaGFuZBgCIAEoDRITCgZvZmZzZXQYAyABKA1IAIgBAUIJCgdfb2Zmc2V0IjoKCUhhbmRSZXBseRIPCgdhcmNoaXZlGAEgASgMEgwKBHNpemUYAiABKA0SDgoGc2hhMjU2GAMgASgMKowBCgtUYWJsZUFjdGlvbhIWChJBQ1RJT05fVU5TUEVDSUZJRUQQABIOCgpPRkZFUl9EUkFXEAESDwoLQUNDRVBUX0RSQVcQAhIQCgxERUNMSU5FX0RSQVcQAxIJCgVBQk9SVBAEEgsKB1NJVF9PVVQQBRIKCgZTSVRfSU4QBhIOCgpNT1ZFX1RBQkxFEAcqOQoIQXV0b1BsYXkSEgoOQVVUT19VTkNIQU5HRUQQABILCgdBVVRPX09OEAESDAoIQVVUT19PRkYQAjJICgVCb2FyZBI/CgRTaG93EhkudGVhaG91c2UudjEuQm9hcmRSZXF1ZXN0GhcudGVhaG91c2UudjEuQm9hcmRSZXBseSIDkAIBMj0KA0FwcBI2CgRDYWxsEhcudGVhaG91c2UudjEuQXBwUmVxdWVzdBoVLnRlYWhvdXNlLnYxLkFwcFJlcGx5QiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [
 		O,
 		k,
-		j
-	]), Cf = /*@__PURE__*/ x(N, 0), wf = /*@__PURE__*/ x(N, 1), Tf = /*@__PURE__*/ x(N, 2), Ef = /*@__PURE__*/ x(N, 3), ep = /*@__PURE__*/ x(N, 4), tp = /*@__PURE__*/ x(N, 5), np = /*@__PURE__*/ x(N, 6), rp = /*@__PURE__*/ x(N, 7), ip = /*@__PURE__*/ x(N, 8), ap = /*@__PURE__*/ x(N, 9), op = /*@__PURE__*/ x(N, 10), sp = /*@__PURE__*/ x(N, 11), cp = /*@__PURE__*/ x(N, 12), lp = /*@__PURE__*/ x(N, 13), up = /*@__PURE__*/ x(N, 14), dp = /*@__PURE__*/ x(N, 15), fp = /*@__PURE__*/ x(N, 16), pp = /*@__PURE__*/ x(N, 17), mp = /*@__PURE__*/ x(N, 18), hp = /*@__PURE__*/ x(N, 19), gp = /*@__PURE__*/ x(N, 20), _p = /*@__PURE__*/ x(N, 21), vp = /*@__PURE__*/ x(N, 22), yp = /*@__PURE__*/ x(N, 23), bp = /*@__PURE__*/ x(N, 24), xp = /*@__PURE__*/ x(N, 25), Sp = /*@__PURE__*/ x(N, 26), Cp = /*@__PURE__*/ x(N, 27), wp = /*@__PURE__*/ x(N, 28), Tp = /*@__PURE__*/ x(N, 29), Ep = /*@__PURE__*/ x(N, 30), em = /*@__PURE__*/ x(N, 31), tm = /*@__PURE__*/ x(N, 32), nm = /*@__PURE__*/ x(N, 33), rm = /*@__PURE__*/ x(N, 34), im = /*@__PURE__*/ x(N, 35), am = /*@__PURE__*/ x(N, 36), om = /*@__PURE__*/ x(N, 37), sm = /*@__PURE__*/ x(N, 38), cm = /*@__PURE__*/ x(N, 39), lm = /*@__PURE__*/ x(N, 40), um = /*@__PURE__*/ x(N, 41), dm = /*@__PURE__*/ x(N, 42), fm = /*@__PURE__*/ x(N, 43), pm = /*@__PURE__*/ x(N, 44), mm = /*@__PURE__*/ x(N, 45), hm = /*@__PURE__*/ x(N, 46), gm = /*@__PURE__*/ x(N, 47), _m = /*@__PURE__*/ x(N, 48), vm = /*@__PURE__*/ x(N, 49), ym = /*@__PURE__*/ x(N, 50), bm = /*@__PURE__*/ x(N, 51), xm = /*@__PURE__*/ x(N, 52), Sm = /*@__PURE__*/ x(N, 53), Cm = /*@__PURE__*/ x(N, 54), wm = /*@__PURE__*/ x(N, 55), Tm = /*@__PURE__*/ x(N, 56), Em = /*@__PURE__*/ x(N, 57), eh = /*@__PURE__*/ x(N, 58), th = /*@__PURE__*/ x(N, 59), nh = /*@__PURE__*/ x(N, 60), rh = /*@__PURE__*/ x(N, 61), ih = /*@__PURE__*/ x(N, 62), ah = /*@__PURE__*/ x(N, 63), oh = /*@__PURE__*/ x(N, 64), sh = /*@__PURE__*/ x(N, 65), ch = /*@__PURE__*/ x(N, 66), lh = /*@__PURE__*/ x(N, 67), uh = /*@__PURE__*/ x(N, 68), dh = /*@__PURE__*/ x(N, 69), fh = /*@__PURE__*/ x(N, 70), ph = /*@__PURE__*/ x(N, 71), mh = /*@__PURE__*/ x(N, 72), hh = /*@__PURE__*/ x(N, 73), gh = /*@__PURE__*/ x(N, 74), _h = /*@__PURE__*/ x(N, 75), vh = /*@__PURE__*/ x(N, 76), yh = /*@__PURE__*/ x(N, 77), bh = /*@__PURE__*/ x(N, 78), xh = /*@__PURE__*/ x(N, 79), Sh = /*@__PURE__*/ x(N, 80), Ch = /*@__PURE__*/ x(N, 81), P = /* @__PURE__ */ function(e) {
+		A,
+		M
+	]), Sf = /*@__PURE__*/ S(P, 0), Cf = /*@__PURE__*/ S(P, 1), wf = /*@__PURE__*/ S(P, 2), Tf = /*@__PURE__*/ S(P, 3), Ef = /*@__PURE__*/ S(P, 4), ep = /*@__PURE__*/ S(P, 5), tp = /*@__PURE__*/ S(P, 6), np = /*@__PURE__*/ S(P, 7), rp = /*@__PURE__*/ S(P, 8), ip = /*@__PURE__*/ S(P, 9), ap = /*@__PURE__*/ S(P, 10), op = /*@__PURE__*/ S(P, 11), sp = /*@__PURE__*/ S(P, 12), cp = /*@__PURE__*/ S(P, 13), lp = /*@__PURE__*/ S(P, 14), up = /*@__PURE__*/ S(P, 15), dp = /*@__PURE__*/ S(P, 16), fp = /*@__PURE__*/ S(P, 17), pp = /*@__PURE__*/ S(P, 18), mp = /*@__PURE__*/ S(P, 19), hp = /*@__PURE__*/ S(P, 20), gp = /*@__PURE__*/ S(P, 21), _p = /*@__PURE__*/ S(P, 22), vp = /*@__PURE__*/ S(P, 23), yp = /*@__PURE__*/ S(P, 24), bp = /*@__PURE__*/ S(P, 25), xp = /*@__PURE__*/ S(P, 26), Sp = /*@__PURE__*/ S(P, 27), Cp = /*@__PURE__*/ S(P, 28), wp = /*@__PURE__*/ S(P, 29), Tp = /*@__PURE__*/ S(P, 30), Ep = /*@__PURE__*/ S(P, 31), em = /*@__PURE__*/ S(P, 32), tm = /*@__PURE__*/ S(P, 33), nm = /*@__PURE__*/ S(P, 34), rm = /*@__PURE__*/ S(P, 35), im = /*@__PURE__*/ S(P, 36), am = /*@__PURE__*/ S(P, 37), om = /*@__PURE__*/ S(P, 38), sm = /*@__PURE__*/ S(P, 39), cm = /*@__PURE__*/ S(P, 40), lm = /*@__PURE__*/ S(P, 41), um = /*@__PURE__*/ S(P, 42), dm = /*@__PURE__*/ S(P, 43), fm = /*@__PURE__*/ S(P, 44), pm = /*@__PURE__*/ S(P, 45), mm = /*@__PURE__*/ S(P, 46), hm = /*@__PURE__*/ S(P, 47), gm = /*@__PURE__*/ S(P, 48), _m = /*@__PURE__*/ S(P, 49), vm = /*@__PURE__*/ S(P, 50), ym = /*@__PURE__*/ S(P, 51), bm = /*@__PURE__*/ S(P, 52), xm = /*@__PURE__*/ S(P, 53), Sm = /*@__PURE__*/ S(P, 54), Cm = /*@__PURE__*/ S(P, 55), wm = /*@__PURE__*/ S(P, 56), Tm = /*@__PURE__*/ S(P, 57), Em = /*@__PURE__*/ S(P, 58), eh = /*@__PURE__*/ S(P, 59), th = /*@__PURE__*/ S(P, 60), nh = /*@__PURE__*/ S(P, 61), rh = /*@__PURE__*/ S(P, 62), ih = /*@__PURE__*/ S(P, 63), ah = /*@__PURE__*/ S(P, 64), oh = /*@__PURE__*/ S(P, 65), sh = /*@__PURE__*/ S(P, 66), ch = /*@__PURE__*/ S(P, 67), lh = /*@__PURE__*/ S(P, 68), uh = /*@__PURE__*/ S(P, 69), dh = /*@__PURE__*/ S(P, 70), fh = /*@__PURE__*/ S(P, 71), ph = /*@__PURE__*/ S(P, 72), mh = /*@__PURE__*/ S(P, 73), hh = /*@__PURE__*/ S(P, 74), gh = /*@__PURE__*/ S(P, 75), _h = /*@__PURE__*/ S(P, 76), vh = /*@__PURE__*/ S(P, 77), yh = /*@__PURE__*/ S(P, 78), bh = /*@__PURE__*/ S(P, 79), xh = /*@__PURE__*/ S(P, 80), Sh = /*@__PURE__*/ S(P, 81), F = /* @__PURE__ */ function(e) {
 		return e[e.ACTION_UNSPECIFIED = 0] = "ACTION_UNSPECIFIED", e[e.OFFER_DRAW = 1] = "OFFER_DRAW", e[e.ACCEPT_DRAW = 2] = "ACCEPT_DRAW", e[e.DECLINE_DRAW = 3] = "DECLINE_DRAW", e[e.ABORT = 4] = "ABORT", e[e.SIT_OUT = 5] = "SIT_OUT", e[e.SIT_IN = 6] = "SIT_IN", e[e.MOVE_TABLE = 7] = "MOVE_TABLE", e;
-	}({}), wh = /*@__PURE__*/ S(N, 0), Th = /* @__PURE__ */ function(e) {
+	}({}), Ch = /*@__PURE__*/ C(P, 0), wh = /* @__PURE__ */ function(e) {
 		return e[e.AUTO_UNCHANGED = 0] = "AUTO_UNCHANGED", e[e.AUTO_ON = 1] = "AUTO_ON", e[e.AUTO_OFF = 2] = "AUTO_OFF", e;
-	}({}), Eh = /*@__PURE__*/ S(N, 1), eg = /*@__PURE__*/ ls(N, 0), tg = /*@__PURE__*/ ls(N, 1);
-})), rg, ig, ag, og, sg, cg, lg = e((() => {
-	T(), rg = /*@__PURE__*/ w("Ch1wa2cvd2lyZS93aXJlcGIvYXJjaGl2ZS5wcm90bxILdGVhaG91c2UudjEi6gEKC0hhbmRBcmNoaXZlEg8KB3ZlcnNpb24YASABKA0SDQoFdGFibGUYAiABKAQSDAoEaGFuZBgDIAEoDRIQCghzbmFwc2hvdBgEIAEoDBIMCgRzZWVkGAUgASgMEioKB2VudHJpZXMYBiADKAsyGS50ZWFob3VzZS52MS5BcmNoaXZlRW50cnkSJQoFcGxhaW4YByABKAsyFi50ZWFob3VzZS52MS5QbGFpbkhhbmQSEgoKdHJhbnNjcmlwdBgIIAEoDBIWCg5jb21taXR0ZWRfc2VlZBgJIAEoDBIOCgZub25jZXMYCiADKAwiigEKCVBsYWluSGFuZBIMCgRnYW1lGAEgASgJEhQKDGdhbWVfdmVyc2lvbhgCIAEoDRINCgVydWxlcxgDIAEoDBIOCgZkZWFsZXIYBCABKA0SDQoFc3Rha2UYBSABKA0SDgoGdG90YWxzGAYgAygDEgwKBHdhbGwYByABKAwSDQoFc2VhdHMYCCABKA0ilQIKDEFyY2hpdmVFbnRyeRIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuQXJjaGl2ZUVudHJ5LktpbmQSDgoGbG9nX21zGAIgASgEEgwKBHRlcm0YAyABKAQSDAoEc2VhdBgEIAEoDRIOCgZudW1iZXIYBSABKAQSDgoGcHJvbXB0GAYgASgEEg8KB2NvbW1hbmQYByABKAwiegoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCAoETU9WRRABEgkKBVRJTUVSEAISBwoDQk9UEAMSCgoGQVRUQUNIEAQSCgoGREVUQUNIEAUSDQoJVE9PS19PVkVSEAYSCQoFT1RIRVIQBxIMCghSRVNUT1JFRBAIQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), ig = /*@__PURE__*/ x(rg, 0), ag = /*@__PURE__*/ x(rg, 1), og = /*@__PURE__*/ x(rg, 2), sg = /* @__PURE__ */ function(e) {
+	}({}), Th = /*@__PURE__*/ C(P, 1), Eh = /*@__PURE__*/ cs(P, 0), eg = /*@__PURE__*/ cs(P, 1);
+})), ng, rg, ig, ag, og, sg, cg = e((() => {
+	E(), ng = /*@__PURE__*/ T("Ch1wa2cvd2lyZS93aXJlcGIvYXJjaGl2ZS5wcm90bxILdGVhaG91c2UudjEi6gEKC0hhbmRBcmNoaXZlEg8KB3ZlcnNpb24YASABKA0SDQoFdGFibGUYAiABKAQSDAoEaGFuZBgDIAEoDRIQCghzbmFwc2hvdBgEIAEoDBIMCgRzZWVkGAUgASgMEioKB2VudHJpZXMYBiADKAsyGS50ZWFob3VzZS52MS5BcmNoaXZlRW50cnkSJQoFcGxhaW4YByABKAsyFi50ZWFob3VzZS52MS5QbGFpbkhhbmQSEgoKdHJhbnNjcmlwdBgIIAEoDBIWCg5jb21taXR0ZWRfc2VlZBgJIAEoDBIOCgZub25jZXMYCiADKAwiigEKCVBsYWluSGFuZBIMCgRnYW1lGAEgASgJEhQKDGdhbWVfdmVyc2lvbhgCIAEoDRINCgVydWxlcxgDIAEoDBIOCgZkZWFsZXIYBCABKA0SDQoFc3Rha2UYBSABKA0SDgoGdG90YWxzGAYgAygDEgwKBHdhbGwYByABKAwSDQoFc2VhdHMYCCABKA0ilQIKDEFyY2hpdmVFbnRyeRIsCgRraW5kGAEgASgOMh4udGVhaG91c2UudjEuQXJjaGl2ZUVudHJ5LktpbmQSDgoGbG9nX21zGAIgASgEEgwKBHRlcm0YAyABKAQSDAoEc2VhdBgEIAEoDRIOCgZudW1iZXIYBSABKAQSDgoGcHJvbXB0GAYgASgEEg8KB2NvbW1hbmQYByABKAwiegoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASCAoETU9WRRABEgkKBVRJTUVSEAISBwoDQk9UEAMSCgoGQVRUQUNIEAQSCgoGREVUQUNIEAUSDQoJVE9PS19PVkVSEAYSCQoFT1RIRVIQBxIMCghSRVNUT1JFRBAIQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), rg = /*@__PURE__*/ S(ng, 0), ig = /*@__PURE__*/ S(ng, 1), ag = /*@__PURE__*/ S(ng, 2), og = /* @__PURE__ */ function(e) {
 		return e[e.KIND_UNSPECIFIED = 0] = "KIND_UNSPECIFIED", e[e.MOVE = 1] = "MOVE", e[e.TIMER = 2] = "TIMER", e[e.BOT = 3] = "BOT", e[e.ATTACH = 4] = "ATTACH", e[e.DETACH = 5] = "DETACH", e[e.TOOK_OVER = 6] = "TOOK_OVER", e[e.OTHER = 7] = "OTHER", e[e.RESTORED = 8] = "RESTORED", e;
-	}({}), cg = /*@__PURE__*/ S(rg, 2, 0);
-})), F = e((() => {
-	i(), fc(), ng(), au(), Sf(), lg();
+	}({}), sg = /*@__PURE__*/ C(ng, 2, 0);
+})), I = e((() => {
+	i(), dc(), tg(), iu(), xf(), cg();
 }));
-F();
-var I = class extends Error {
+I();
+var L = class extends Error {
 	code;
 	detail;
 	constructor(e, t = "", n) {
-		super(`${R[e] ?? e}: ${t}`, n), this.code = e, this.detail = t;
+		super(`${z[e] ?? e}: ${t}`, n), this.code = e, this.detail = t;
 	}
-}, ug = class extends Error {};
-function L(e) {
-	return e instanceof I ? e.code : R.OK;
+}, lg = class extends Error {};
+function R(e) {
+	return e instanceof L ? e.code : z.OK;
 }
-var dg = /* @__PURE__ */ new Set([
-	R.NOT_SENT,
-	R.BUSY,
-	R.MOVE_IN_FLIGHT,
-	R.NOT_LEADER,
-	R.MOVED,
-	R.NOT_LOGGED_IN,
-	R.SHUTTING_DOWN,
-	R.SERVER_FULL,
-	R.UNAVAILABLE,
-	R.TABLE_UNAVAILABLE,
-	R.SESSION_FORGOTTEN,
-	R.TOO_OFTEN
+var ug = /* @__PURE__ */ new Set([
+	z.NOT_SENT,
+	z.BUSY,
+	z.MOVE_IN_FLIGHT,
+	z.NOT_LEADER,
+	z.MOVED,
+	z.NOT_LOGGED_IN,
+	z.SHUTTING_DOWN,
+	z.SERVER_FULL,
+	z.UNAVAILABLE,
+	z.TABLE_UNAVAILABLE,
+	z.SESSION_FORGOTTEN,
+	z.TOO_OFTEN
 ]);
-function fg(e) {
+function dg(e) {
 	return [
-		R.NOT_LOGGED_IN,
-		R.TOKEN_INVALID,
-		R.TOKEN_EXPIRED,
-		R.LOGGED_OUT
+		z.NOT_LOGGED_IN,
+		z.TOKEN_INVALID,
+		z.TOKEN_EXPIRED,
+		z.LOGGED_OUT
 	].includes(e);
 }
-var pg = (e) => e === R.OUTCOME_UNKNOWN;
-function mg(e) {
-	let t = L(e);
-	return pg(t) || dg.has(t);
+var fg = (e) => e === z.OUTCOME_UNKNOWN;
+function pg(e) {
+	let t = R(e);
+	return fg(t) || ug.has(t);
 }
-function hg(e) {
+function mg(e) {
 	let t = e.seats[e.seat];
-	return t && yg(t) && !e.ended && !e.released ? t : void 0;
+	return t && vg(t) && !e.ended && !e.released ? t : void 0;
 }
 function n(e) {
-	let t = e.seats.some((e) => e.player === 0n && yg(e));
-	return !!e.drawOffers && !!hg(e) && !e.between && !e.drawOffer && !t;
+	let t = e.seats.some((e) => e.player === 0n && vg(e));
+	return !!e.drawOffers && !!mg(e) && !e.between && !e.drawOffer && !t;
 }
-function _g(e) {
-	return !!hg(e) && !!e.drawOffer && !e.drawOffer.includes(e.seat);
+function gg(e) {
+	return !!mg(e) && !!e.drawOffer && !e.drawOffer.includes(e.seat);
 }
 function r(e) {
-	let t = hg(e);
+	let t = mg(e);
 	return !!e.aborts && !!t && !t.moved && e.hand <= 1;
 }
-function vg(e) {
+function _g(e) {
 	return e.ended || e.released || !!e.chairs || !!e.seats[e.seat]?.finished;
 }
-var yg, bg = e((() => {
-	yg = (e) => !e.resigned && !e.finished && !e.left;
+var vg, yg = e((() => {
+	vg = (e) => !e.resigned && !e.finished && !e.left;
 }));
-bg();
-function xg(e, t) {
+yg();
+function bg(e, t) {
 	let n = e.running ? Math.max(0, t - e.at) : 0, r = Math.max(0, n - e.limitMs);
 	return {
 		limitMs: Math.max(0, e.limitMs - n),
 		reserveMs: Math.max(0, e.reserveMs - r)
 	};
 }
-var Sg = e((() => {})), Cg = e((() => {})), wg = e((() => {})), Tg = e((() => {})), z = e((() => {
-	ni(), wa(), h(), Sg(), En(), xn(), Si(), ss(), Cg(), wg(), Tg(), ba(), ue(), ut(), hr(), se();
+var xg = e((() => {})), Sg = e((() => {})), Cg = e((() => {})), wg = e((() => {})), B = e((() => {
+	ti(), Ca(), h(), xg(), Tn(), bn(), xi(), os(), Sg(), Cg(), wg(), ya(), ue(), ut(), mr(), se();
 }));
-z(), F();
-var Eg = class {
+B(), I();
+var Tg = class {
 	e;
 	next = 0n;
 	lane = [];
@@ -4705,7 +4705,7 @@ var Eg = class {
 	announced = 0n;
 	early = 0n;
 	lost = !1;
-	why = R.OK;
+	why = z.OK;
 	unseated;
 	missed;
 	constructor(e) {
@@ -4718,7 +4718,7 @@ var Eg = class {
 		e !== 0n && this.ticket === 0n && this.table === 0n && (this.ticket = e, this.lost = !1), t !== 0n && t !== this.newest && (this.early = t, this.bound(t));
 	}
 	lose(e) {
-		this.lost = !0, this.why = e?.ticket === this.ticket ? e.code : R.OK;
+		this.lost = !0, this.why = e?.ticket === this.ticket ? e.code : z.OK;
 	}
 	unqueued(e) {
 		e.ticket === this.ticket && this.table === 0n && (this.lose(e), this.ticket = 0n, this.e.changed());
@@ -4739,28 +4739,28 @@ var Eg = class {
 		this.table === e && (this.table = 0n, this.ticket = t, this.e.changed());
 	}
 	join(e, t) {
-		let n = xa(lm, e), r = this.table;
-		return this.lost = !1, this.unseated = void 0, this.e.out.changed = !0, this.command("queue.join", (e) => (n.number = e, b(lm, n)), um, (e, n, i) => {
-			let a = L(n);
-			n === void 0 || a === R.ALREADY_QUEUED ? (this.table === r && this.announced !== i?.ticket || this.table === 0n) && (this.table = 0n, this.ticket = i?.ticket ?? 0n, this.lost = !1) : a === R.AT_TABLE && this.bound(i?.table ?? 0n), e && (a === R.ALREADY_QUEUED || a === R.AT_TABLE) && (n = void 0), this.e.out.changed = !0, this.e.later(() => t(n, i));
+		let n = ba(cm, e), r = this.table;
+		return this.lost = !1, this.unseated = void 0, this.e.out.changed = !0, this.command("queue.join", (e) => (n.number = e, x(cm, n)), lm, (e, n, i) => {
+			let a = R(n);
+			n === void 0 || a === z.ALREADY_QUEUED ? (this.table === r && this.announced !== i?.ticket || this.table === 0n) && (this.table = 0n, this.ticket = i?.ticket ?? 0n, this.lost = !1) : a === z.AT_TABLE && this.bound(i?.table ?? 0n), e && (a === z.ALREADY_QUEUED || a === z.AT_TABLE) && (n = void 0), this.e.out.changed = !0, this.e.later(() => t(n, i));
 		});
 	}
 	get joining() {
 		return this.lane.some((e) => e.joins);
 	}
 	withdraw(e) {
-		e.withdraw() && this.e.call("queue.withdraw", 0n, /* @__PURE__ */ new Uint8Array(), mm, () => {});
+		e.withdraw() && this.e.call("queue.withdraw", 0n, /* @__PURE__ */ new Uint8Array(), pm, () => {});
 	}
 	cancel(e, t) {
 		let n = e === 0n ? this.lane.filter((e) => e.joins).reverse() : [];
 		for (let e of n) this.withdraw(e);
 		let r;
-		return this.command("queue.cancel", (t) => b(dm, y(dm, {
+		return this.command("queue.cancel", (t) => x(um, b(um, {
 			number: t,
 			ticket: r ??= e || this.ticket
-		})), fm, (e, r, i) => {
-			let a = L(r);
-			a === R.AT_TABLE ? this.bound(i?.table ?? 0n) : (r === void 0 || a === R.NO_TICKET) && (this.ticket = 0n), (e || n.some((e) => e.withdrawn)) && a === R.NO_TICKET && (r = void 0), this.e.out.changed = !0, this.e.later(() => t(r));
+		})), dm, (e, r, i) => {
+			let a = R(r);
+			a === z.AT_TABLE ? this.bound(i?.table ?? 0n) : (r === void 0 || a === z.NO_TICKET) && (this.ticket = 0n), (e || n.some((e) => e.withdrawn)) && a === z.NO_TICKET && (r = void 0), this.e.out.changed = !0, this.e.later(() => t(r));
 		});
 	}
 	command(e, t, n, r) {
@@ -4773,45 +4773,45 @@ var Eg = class {
 			ready: () => this.e.online,
 			payload: () => (i !== this.e.gen && (i = this.e.gen, a = this.next++, o ||= s, s = !1), t(a)),
 			open: (e) => {
-				s ||= pg(L(e));
+				s ||= fg(R(e));
 			},
 			done: (e, t) => r(o, e, t)
 		});
 	}
-}, e_ = /* @__PURE__ */ "challenge.show,match.list,match.result,inventory.get,auth.options,queue.binding,queue.list,table.hints,account.profile,account.hands,account.records,board.show,chat.lines,chat.said,chat.talks,chat.blocked,friend.list,player.profile,news.list,account.settings,bot.list,archive.hand,archive.events,archive.analyse,archive.again,archive.links,archive.shared,daily.get,ladder.show,bench.echo,room.list,room.invitation,room.show".split(",");
-F();
-var t_ = [
-	R.INTERNAL,
-	R.UNKNOWN_METHOD,
-	R.LEVEL_LOW,
-	R.SUPERSEDED,
-	R.LOGGED_OUT,
-	R.TABLE_GONE,
-	R.NOT_SEATED
-], n_ = [
-	R.NOT_FOUND,
-	R.NO_ACCOUNT,
-	R.LOGIN_WRONG,
-	R.MUTED,
-	R.AT_TABLE,
-	R.NO_TICKET,
-	R.NO_ROOM,
-	R.CHALLENGE_GONE,
-	R.QUEUE_UNKNOWN,
-	R.HANDS_UNKNOWN,
-	R.RULES_INVALID
-], r_ = (e) => !e_.includes(e) && e !== "table.attach" && e !== "table.watch";
-function i_(e, t, n = !1) {
-	let r = L(t), i = e === "table.leave" && r === R.TABLE_GONE;
-	if (!r_(e) || pg(r) || i) return t;
-	let a = !n && n_.includes(r);
-	return mg(t) || t_.includes(r) || a ? a_(e, t) : t;
+}, Eg = /* @__PURE__ */ "challenge.show,match.list,match.result,inventory.get,auth.options,queue.binding,queue.list,table.hints,account.profile,account.hands,account.records,board.show,chat.lines,chat.said,chat.talks,chat.blocked,friend.list,player.profile,news.list,account.settings,bot.list,archive.hand,archive.events,archive.analyse,archive.again,archive.links,archive.shared,daily.get,ladder.show,bench.echo,room.list,room.invitation,room.show".split(",");
+I();
+var e_ = [
+	z.INTERNAL,
+	z.UNKNOWN_METHOD,
+	z.LEVEL_LOW,
+	z.SUPERSEDED,
+	z.LOGGED_OUT,
+	z.TABLE_GONE,
+	z.NOT_SEATED
+], t_ = [
+	z.NOT_FOUND,
+	z.NO_ACCOUNT,
+	z.LOGIN_WRONG,
+	z.MUTED,
+	z.AT_TABLE,
+	z.NO_TICKET,
+	z.NO_ROOM,
+	z.CHALLENGE_GONE,
+	z.QUEUE_UNKNOWN,
+	z.HANDS_UNKNOWN,
+	z.RULES_INVALID
+], n_ = (e) => !Eg.includes(e) && e !== "table.attach" && e !== "table.watch";
+function r_(e, t, n = !1) {
+	let r = R(t), i = e === "table.leave" && r === z.TABLE_GONE;
+	if (!n_(e) || fg(r) || i) return t;
+	let a = !n && t_.includes(r);
+	return pg(t) || e_.includes(r) || a ? i_(e, t) : t;
 }
-function a_(e, t) {
-	return new I(R.OUTCOME_UNKNOWN, `${e} was given up, and may have taken effect`, { cause: t });
+function i_(e, t) {
+	return new L(z.OUTCOME_UNKNOWN, `${e} was given up, and may have taken effect`, { cause: t });
 }
-z(), F();
-var o_ = 5, s_ = 500, c_ = 250, l_ = class {
+B(), I();
+var a_ = 5, o_ = 500, s_ = 250, c_ = class {
 	e;
 	q;
 	id = 0n;
@@ -4839,10 +4839,10 @@ var o_ = 5, s_ = 500, c_ = 250, l_ = class {
 				if (!r || e.held && !this.sent) return;
 				n = t.payload();
 			} catch (e) {
-				this.unknown ? this.end(a_(t.method, e)) : this.end(e instanceof I ? e : new I(R.NOT_SENT, `${t.method}: ${e instanceof Error ? e.message : e}`, { cause: e }));
+				this.unknown ? this.end(i_(t.method, e)) : this.end(e instanceof L ? e : new L(z.NOT_SENT, `${t.method}: ${e instanceof Error ? e.message : e}`, { cause: e }));
 				return;
 			}
-			this.id = e.nextID(), this.flying = this.sent = !0, e.calls.set(this.id, this), e.out.calls.push(y(_s, {
+			this.id = e.nextID(), this.flying = this.sent = !0, e.calls.set(this.id, this), e.out.calls.push(b(gs, {
 				id: this.id,
 				method: t.method,
 				table: t.table,
@@ -4854,7 +4854,7 @@ var o_ = 5, s_ = 500, c_ = 250, l_ = class {
 		return this.tries > 0 && !this.ended;
 	}
 	abandon() {
-		this.unknown ||= this.flying && r_(this.q.method), this.e.calls.delete(this.id), this.flying = this.pausing = !1, this.advance();
+		this.unknown ||= this.flying && n_(this.q.method), this.e.calls.delete(this.id), this.flying = this.pausing = !1, this.advance();
 	}
 	isOf(e) {
 		return this.flying && e.get(this.id) === this;
@@ -4862,7 +4862,7 @@ var o_ = 5, s_ = 500, c_ = 250, l_ = class {
 	answered(e) {
 		let t, n;
 		try {
-			(e.code === R.OK || e.payload.length > 0) && (t = C(this.q.reply, e.payload)), e.code !== R.OK && (n = new I(e.code, `${this.q.method}: ${e.detail}`));
+			(e.code === z.OK || e.payload.length > 0) && (t = w(this.q.reply, e.payload)), e.code !== z.OK && (n = new L(e.code, `${this.q.method}: ${e.detail}`));
 		} catch (e) {
 			n = Error(`reply to ${this.q.method}`, { cause: e });
 		}
@@ -4872,15 +4872,15 @@ var o_ = 5, s_ = 500, c_ = 250, l_ = class {
 		this.outcome(e, void 0, !1);
 	}
 	outcome(e, t, n) {
-		if (this.flying = !1, this.q.once || !mg(e)) {
-			this.replied = n && (e === void 0 || L(e) !== R.OK);
+		if (this.flying = !1, this.q.once || !pg(e)) {
+			this.replied = n && (e === void 0 || R(e) !== z.OK);
 			let r = !!this.q.lane;
-			this.end(this.unknown ? i_(this.q.method, e, r) : e, t);
+			this.end(this.unknown ? r_(this.q.method, e, r) : e, t);
 			return;
 		}
-		if (this.unknown ||= pg(L(e)), this.q.open?.(e), this.endIfWithdrawn()) return;
-		let r = Math.min(o_ * 2 ** Math.min(this.tries, 10), s_);
-		if (this.tries++, this.e.out.changed = !0, L(e) === R.TOO_OFTEN) r = Math.max(r, c_);
+		if (this.unknown ||= fg(R(e)), this.q.open?.(e), this.endIfWithdrawn()) return;
+		let r = Math.min(a_ * 2 ** Math.min(this.tries, 10), o_);
+		if (this.tries++, this.e.out.changed = !0, R(e) === z.TOO_OFTEN) r = Math.max(r, s_);
 		else if (this.tries === 1) {
 			this.advance();
 			return;
@@ -4902,33 +4902,33 @@ var o_ = 5, s_ = 500, c_ = 250, l_ = class {
 		return this.withdrawing = !0, this.endIfWithdrawn(), this.flying;
 	}
 	endIfWithdrawn() {
-		return this.withdrawn = this.withdrawing && !this.flying && !this.unknown, this.withdrawn && this.end(new I(R.NO_TICKET, `${this.q.method}: canceled before it had a ticket`)), this.withdrawn;
+		return this.withdrawn = this.withdrawing && !this.flying && !this.unknown, this.withdrawn && this.end(new L(z.NO_TICKET, `${this.q.method}: canceled before it had a ticket`)), this.withdrawn;
 	}
 	cancel() {
 		this.ended || (this.leave(), this.sent && this.q.doubt?.(), this.q.lane?.[0]?.advance());
 	}
 	leave() {
-		this.ended = !0, this.flying && this.e.calls.delete(this.id), this.flying = !1, u_(this.e.open, this), this.e.held && (this.e.out.changed = !0), this.q.lane && u_(this.q.lane, this), this.q.ended?.();
+		this.ended = !0, this.flying && this.e.calls.delete(this.id), this.flying = !1, l_(this.e.open, this), this.e.held && (this.e.out.changed = !0), this.q.lane && l_(this.q.lane, this), this.q.ended?.();
 	}
 };
-function u_(e, t) {
+function l_(e, t) {
 	let n = e.indexOf(t);
 	n >= 0 && e.splice(n, 1);
 }
-z(), F();
-var d_ = {
-	create: [ul, [R.IN_ROOM]],
-	enter: [dl, [R.IN_ROOM]],
-	rematch: [wl, [R.IN_ROOM]],
-	leave: [vl, [R.NO_ROOM]],
-	ready: [yl, []],
-	seat: [xl, []],
-	change: [bl, []],
-	publish: [fl, []],
-	kick: [Sl, [R.NOT_FOUND]],
-	start: [Cl, [R.ALREADY_QUEUED, R.AT_TABLE]],
-	sit: [eu, [R.ALREADY_QUEUED, R.AT_TABLE]]
-}, f_ = class {
+B(), I();
+var u_ = {
+	create: [ll, [z.IN_ROOM]],
+	enter: [ul, [z.IN_ROOM]],
+	rematch: [Cl, [z.IN_ROOM]],
+	leave: [_l, [z.NO_ROOM]],
+	ready: [vl, []],
+	seat: [bl, []],
+	change: [yl, []],
+	publish: [dl, []],
+	kick: [xl, [z.NOT_FOUND]],
+	start: [Sl, [z.ALREADY_QUEUED, z.AT_TABLE]],
+	sit: [El, [z.ALREADY_QUEUED, z.AT_TABLE]]
+}, d_ = class {
 	e;
 	known;
 	removal;
@@ -4939,7 +4939,7 @@ var d_ = {
 		return this.known?.code ? this.known : void 0;
 	}
 	get left() {
-		return this.known?.left ?? R.OK;
+		return this.known?.left ?? z.OK;
 	}
 	loggedIn({ room: e, leftRoom: t }) {
 		e === 0 && this.known && (this.known = {
@@ -4954,30 +4954,30 @@ var d_ = {
 		this.e.queue.ofRoom(e.play?.correspondence ? 0n : e.ticket, t?.playing ? e.table : 0n), this.e.changed();
 	}
 	ask(e, t, n) {
-		let [r, i] = d_[e], a = y(r, t), o = (e) => (a.number = e, b(r, a)), s = e === "start" && !!this.room?.play?.correspondence, { queue: c } = this.e, { announced: l } = c;
-		return this.e.out.changed = !0, c.command(`room.${e}`, o, ll, (t, r, o) => {
-			e === "sit" && r === void 0 && c.announced === l && (c.table = 0n), e === "enter" && r === void 0 && o?.room?.ticket !== c.ticket && (c.ticket = 0n), o?.room && this.take(o.room), L(r) === R.ROOM_UNKNOWN && this.removal?.code === a.code && this.removal && (this.removal = {
+		let [r, i] = u_[e], a = b(r, t), o = (e) => (a.number = e, x(r, a)), s = e === "start" && !!this.room?.play?.correspondence, { queue: c } = this.e, { announced: l } = c;
+		return this.e.out.changed = !0, c.command(`room.${e}`, o, cl, (t, r, o) => {
+			e === "sit" && r === void 0 && c.announced === l && (c.table = 0n), e === "enter" && r === void 0 && o?.room?.ticket !== c.ticket && (c.ticket = 0n), o?.room && this.take(o.room), R(r) === z.ROOM_UNKNOWN && this.removal?.code === a.code && this.removal && (this.removal = {
 				...this.removal,
 				code: 0,
 				host: !1
 			});
 			let u = e !== "enter" || o?.room?.code === a.code;
-			t && u && i.includes(L(r)) && (r = void 0), t && s && L(r) === R.NO_ROOM && (r = new I(R.OUTCOME_UNKNOWN, "the room has closed: the list of matches shows whether its match has started")), this.e.out.changed = !0, this.e.later(() => n(r));
+			t && u && i.includes(R(r)) && (r = void 0), t && s && R(r) === z.NO_ROOM && (r = new L(z.OUTCOME_UNKNOWN, "the room has closed: the list of matches shows whether its match has started")), this.e.out.changed = !0, this.e.later(() => n(r));
 		});
 	}
 };
-T(), au(), Sf();
-var B = /*@__PURE__*/ w("Ch9wa2cvd2lyZS93aXJlcGIvY2hhbGxlbmdlLnByb3RvEgt0ZWFob3VzZS52MSL2AgoJQ2hhbGxlbmdlEgoKAmlkGAEgASgEEisKBXN0YXRlGAIgASgOMhwudGVhaG91c2UudjEuQ2hhbGxlbmdlLlN0YXRlEikKBXNlYXRzGAMgAygLMhoudGVhaG91c2UudjEuQ2hhbGxlbmdlU2VhdBIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBSABKAgSDAoEbGluaxgGIAEoCRIXCg9leHBpcmVzX3VuaXhfbXMYByABKAMSDwoHcmVtYXRjaBgIIAEoBBINCgVtYXRjaBgJIAEoBBIzCgdvdXRjb21lGAogASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEhAKCGVuZGVkX2J5GAsgASgEIkMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCwoHV0FJVElORxABEgsKB1NUQVJURUQQAhIJCgVFTkRFRBADIk8KDUNoYWxsZW5nZVNlYXQSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIYWNjZXB0ZWQYAyABKAgSDgoGcmF0aW5nGAQgASgDIosBChRDaGFsbGVuZ2VTZW5kUmVxdWVzdBILCgNrZXkYASABKAYSDwoHcGxheWVycxgCIAMoBBINCgVuYW1lcxgDIAMoCRISCgpsaW5rX3NlYXRzGAQgASgNEiMKBHBsYXkYBSABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheRINCgVyYXRlZBgGIAEoCCIuChNNYXRjaFJlbWF0Y2hSZXF1ZXN0EgsKA2tleRgBIAEoBhIKCgJpZBgCIAEoBCIsChBDaGFsbGVuZ2VSZXF1ZXN0EgoKAmlkGAEgASgEEgwKBGxpbmsYAiABKAkiOwoOQ2hhbGxlbmdlUmVwbHkSKQoJY2hhbGxlbmdlGAEgASgLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [k, j]), p_ = /*@__PURE__*/ x(B, 0), m_ = /* @__PURE__ */ function(e) {
+E(), iu(), xf();
+var V = /*@__PURE__*/ T("Ch9wa2cvd2lyZS93aXJlcGIvY2hhbGxlbmdlLnByb3RvEgt0ZWFob3VzZS52MSL2AgoJQ2hhbGxlbmdlEgoKAmlkGAEgASgEEisKBXN0YXRlGAIgASgOMhwudGVhaG91c2UudjEuQ2hhbGxlbmdlLlN0YXRlEikKBXNlYXRzGAMgAygLMhoudGVhaG91c2UudjEuQ2hhbGxlbmdlU2VhdBIjCgRwbGF5GAQgASgLMhUudGVhaG91c2UudjEuUm9vbVBsYXkSDQoFcmF0ZWQYBSABKAgSDAoEbGluaxgGIAEoCRIXCg9leHBpcmVzX3VuaXhfbXMYByABKAMSDwoHcmVtYXRjaBgIIAEoBBINCgVtYXRjaBgJIAEoBBIzCgdvdXRjb21lGAogASgOMiIudGVhaG91c2UudjEuQ2hhbGxlbmdlQ2hhbmdlZC5LaW5kEhAKCGVuZGVkX2J5GAsgASgEIkMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCwoHV0FJVElORxABEgsKB1NUQVJURUQQAhIJCgVFTkRFRBADIk8KDUNoYWxsZW5nZVNlYXQSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkSEAoIYWNjZXB0ZWQYAyABKAgSDgoGcmF0aW5nGAQgASgDIosBChRDaGFsbGVuZ2VTZW5kUmVxdWVzdBILCgNrZXkYASABKAYSDwoHcGxheWVycxgCIAMoBBINCgVuYW1lcxgDIAMoCRISCgpsaW5rX3NlYXRzGAQgASgNEiMKBHBsYXkYBSABKAsyFS50ZWFob3VzZS52MS5Sb29tUGxheRINCgVyYXRlZBgGIAEoCCIuChNNYXRjaFJlbWF0Y2hSZXF1ZXN0EgsKA2tleRgBIAEoBhIKCgJpZBgCIAEoBCIsChBDaGFsbGVuZ2VSZXF1ZXN0EgoKAmlkGAEgASgEEgwKBGxpbmsYAiABKAkiOwoOQ2hhbGxlbmdlUmVwbHkSKQoJY2hhbGxlbmdlGAEgASgLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [A, M]), f_ = /*@__PURE__*/ S(V, 0), p_ = /* @__PURE__ */ function(e) {
 	return e[e.STATE_UNSPECIFIED = 0] = "STATE_UNSPECIFIED", e[e.WAITING = 1] = "WAITING", e[e.STARTED = 2] = "STARTED", e[e.ENDED = 3] = "ENDED", e;
-}({}), h_ = /*@__PURE__*/ S(B, 0, 0), g_ = /*@__PURE__*/ x(B, 1), __ = /*@__PURE__*/ x(B, 2), v_ = /*@__PURE__*/ x(B, 3), y_ = /*@__PURE__*/ x(B, 4), b_ = /*@__PURE__*/ x(B, 5);
-T(), fu(), Sf();
-var V = /*@__PURE__*/ w("CiRwa2cvd2lyZS93aXJlcGIvY29ycmVzcG9uZGVuY2UucHJvdG8SC3RlYWhvdXNlLnYxIsUFCgVNYXRjaBIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCgVzdGF0ZRgDIAEoDjIYLnRlYWhvdXNlLnYxLk1hdGNoLlN0YXRlEgwKBGdhbWUYBCABKAkSDQoFdGl0bGUYBSABKAkSDQoFcXVldWUYBiABKAkSJAoFc2VhdHMYByADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAggASgNEgwKBGhhbmQYCSABKA0SDQoFaGFuZHMYCiABKA0SDgoGdG90YWxzGAsgAygDEhEKCXlvdXJfdHVybhgMIAEoCBIMCgR0dXJuGA0gAygNEhgKEGRlYWRsaW5lX3VuaXhfbXMYDiABKAMSGAoQcmVzdG9yZWRfdW5peF9tcxgPIAEoAxIOCgZwbGFjZXMYECADKA0SIwoGZW5kaW5nGBEgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnJlYXNvbhgSIAEoCRIVCg1lbmRlZF91bml4X21zGBMgASgDEg0KBWRyYXduGBQgASgIEg8KB2Fib3J0ZWQYFSABKAgSGgoNcmF0aW5nX2NoYW5nZRgWIAEoEkgAiAEBEhQKDGxvc3Rfb25fdGltZRgbIAMoDRItCgxzZWF0X3Jlc3VsdHMYHCADKAsyFy50ZWFob3VzZS52MS5TZWF0UmVzdWx0Eg0KBXJhdGVkGBcgASgIEg4KBnVucmVhZBgYIAEoDRIdCgNvdXQYGSABKA4yEC50ZWFob3VzZS52MS5PdXQSFAoMZHJhd19vZmZlcmVkGBogASgIIlMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCAoET1BFThABEgoKBlBBVVNFRBACEg8KC1VOUkVBQ0hBQkxFEAMSDAoIRklOSVNIRUQQBEIQCg5fcmF0aW5nX2NoYW5nZSJqCgtNYXRjaFRpY2tldBIOCgZ0aWNrZXQYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRIMCgRnYW1lGAQgASgJEg0KBWhhbmRzGAUgASgNEhEKCXdhaXRlZF9tcxgGIAEoDSI0ChBNYXRjaExpc3RSZXF1ZXN0EhAKCGZpbmlzaGVkGAEgASgIEg4KBmJlZm9yZRgCIAEoBCL1AQoOTWF0Y2hMaXN0UmVwbHkSIwoHbWF0Y2hlcxgBIAMoCzISLnRlYWhvdXNlLnYxLk1hdGNoEikKB3RpY2tldHMYAiADKAsyGC50ZWFob3VzZS52MS5NYXRjaFRpY2tldBIbChNyZXN1bHRzX3VuYXZhaWxhYmxlGAMgASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYBCABKAMSKgoKY2hhbGxlbmdlcxgFIAMoCzIWLnRlYWhvdXNlLnYxLkNoYWxsZW5nZRIwChBlbmRlZF9jaGFsbGVuZ2VzGAYgAygLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlIksKEE1hdGNoSm9pblJlcXVlc3QSCwoDa2V5GAEgASgGEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFaGFuZHMYBCABKA0iIAoOTWF0Y2hKb2luUmVwbHkSDgoGdGlja2V0GAEgASgEIiQKEk1hdGNoQ2FuY2VsUmVxdWVzdBIOCgZ0aWNrZXQYASABKAQiEgoQTWF0Y2hDYW5jZWxSZXBseSIgChJNYXRjaFJlc3VsdFJlcXVlc3QSCgoCaWQYASABKAQiWwoQTWF0Y2hSZXN1bHRSZXBseRIkCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3EiEKBW1hdGNoGAIgASgLMhIudGVhaG91c2UudjEuTWF0Y2giHgoQTWF0Y2hTZWVuUmVxdWVzdBIKCgJpZBgBIAEoBCIQCg5NYXRjaFNlZW5SZXBseSJGChBNYXRjaFRhbGtSZXF1ZXN0EgoKAmlkGAEgASgEEiYKBHRhbGsYAiABKAsyGC50ZWFob3VzZS52MS5UYWxrUmVxdWVzdDLGAwoHTWF0Y2hlcxJHCgRMaXN0Eh0udGVhaG91c2UudjEuTWF0Y2hMaXN0UmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoTGlzdFJlcGx5IgOQAgESRwoESm9pbhIdLnRlYWhvdXNlLnYxLk1hdGNoSm9pblJlcXVlc3QaGy50ZWFob3VzZS52MS5NYXRjaEpvaW5SZXBseSIDkAICEk0KBkNhbmNlbBIfLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVxdWVzdBodLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVwbHkiA5ACAhJNCgZSZXN1bHQSHy50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcXVlc3QaHS50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcGx5IgOQAgESQgoEVGFsaxIdLnRlYWhvdXNlLnYxLk1hdGNoVGFsa1JlcXVlc3QaFi50ZWFob3VzZS52MS5UYWxrUmVwbHkiA5ACAhJHCgRTZWVuEh0udGVhaG91c2UudjEuTWF0Y2hTZWVuUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoU2VlblJlcGx5IgOQAgJCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
-	B,
-	A,
-	j
-]), x_ = /*@__PURE__*/ x(V, 0), H = /* @__PURE__ */ function(e) {
+}({}), m_ = /*@__PURE__*/ C(V, 0, 0), h_ = /*@__PURE__*/ S(V, 1), g_ = /*@__PURE__*/ S(V, 2), __ = /*@__PURE__*/ S(V, 3), v_ = /*@__PURE__*/ S(V, 4), y_ = /*@__PURE__*/ S(V, 5);
+E(), du(), xf();
+var H = /*@__PURE__*/ T("CiRwa2cvd2lyZS93aXJlcGIvY29ycmVzcG9uZGVuY2UucHJvdG8SC3RlYWhvdXNlLnYxIsUFCgVNYXRjaBIKCgJpZBgBIAEoBBINCgV0YWJsZRgCIAEoBBInCgVzdGF0ZRgDIAEoDjIYLnRlYWhvdXNlLnYxLk1hdGNoLlN0YXRlEgwKBGdhbWUYBCABKAkSDQoFdGl0bGUYBSABKAkSDQoFcXVldWUYBiABKAkSJAoFc2VhdHMYByADKAsyFS50ZWFob3VzZS52MS5TZWF0SW5mbxIMCgRzZWF0GAggASgNEgwKBGhhbmQYCSABKA0SDQoFaGFuZHMYCiABKA0SDgoGdG90YWxzGAsgAygDEhEKCXlvdXJfdHVybhgMIAEoCBIMCgR0dXJuGA0gAygNEhgKEGRlYWRsaW5lX3VuaXhfbXMYDiABKAMSGAoQcmVzdG9yZWRfdW5peF9tcxgPIAEoAxIOCgZwbGFjZXMYECADKA0SIwoGZW5kaW5nGBEgASgOMhMudGVhaG91c2UudjEuRW5kaW5nEg4KBnJlYXNvbhgSIAEoCRIVCg1lbmRlZF91bml4X21zGBMgASgDEg0KBWRyYXduGBQgASgIEg8KB2Fib3J0ZWQYFSABKAgSGgoNcmF0aW5nX2NoYW5nZRgWIAEoEkgAiAEBEhQKDGxvc3Rfb25fdGltZRgbIAMoDRItCgxzZWF0X3Jlc3VsdHMYHCADKAsyFy50ZWFob3VzZS52MS5TZWF0UmVzdWx0Eg0KBXJhdGVkGBcgASgIEg4KBnVucmVhZBgYIAEoDRIdCgNvdXQYGSABKA4yEC50ZWFob3VzZS52MS5PdXQSFAoMZHJhd19vZmZlcmVkGBogASgIIlMKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASCAoET1BFThABEgoKBlBBVVNFRBACEg8KC1VOUkVBQ0hBQkxFEAMSDAoIRklOSVNIRUQQBEIQCg5fcmF0aW5nX2NoYW5nZSJqCgtNYXRjaFRpY2tldBIOCgZ0aWNrZXQYASABKAQSDQoFcXVldWUYAiABKAkSDAoEbW9kZRgDIAEoCRIMCgRnYW1lGAQgASgJEg0KBWhhbmRzGAUgASgNEhEKCXdhaXRlZF9tcxgGIAEoDSI0ChBNYXRjaExpc3RSZXF1ZXN0EhAKCGZpbmlzaGVkGAEgASgIEg4KBmJlZm9yZRgCIAEoBCL1AQoOTWF0Y2hMaXN0UmVwbHkSIwoHbWF0Y2hlcxgBIAMoCzISLnRlYWhvdXNlLnYxLk1hdGNoEikKB3RpY2tldHMYAiADKAsyGC50ZWFob3VzZS52MS5NYXRjaFRpY2tldBIbChNyZXN1bHRzX3VuYXZhaWxhYmxlGAMgASgIEhgKEHJlc3RvcmVkX3VuaXhfbXMYBCABKAMSKgoKY2hhbGxlbmdlcxgFIAMoCzIWLnRlYWhvdXNlLnYxLkNoYWxsZW5nZRIwChBlbmRlZF9jaGFsbGVuZ2VzGAYgAygLMhYudGVhaG91c2UudjEuQ2hhbGxlbmdlIksKEE1hdGNoSm9pblJlcXVlc3QSCwoDa2V5GAEgASgGEg0KBXF1ZXVlGAIgASgJEgwKBG1vZGUYAyABKAkSDQoFaGFuZHMYBCABKA0iIAoOTWF0Y2hKb2luUmVwbHkSDgoGdGlja2V0GAEgASgEIiQKEk1hdGNoQ2FuY2VsUmVxdWVzdBIOCgZ0aWNrZXQYASABKAQiEgoQTWF0Y2hDYW5jZWxSZXBseSIgChJNYXRjaFJlc3VsdFJlcXVlc3QSCgoCaWQYASABKAQiWwoQTWF0Y2hSZXN1bHRSZXBseRIkCgR2aWV3GAEgASgLMhYudGVhaG91c2UudjEuVGFibGVWaWV3EiEKBW1hdGNoGAIgASgLMhIudGVhaG91c2UudjEuTWF0Y2giHgoQTWF0Y2hTZWVuUmVxdWVzdBIKCgJpZBgBIAEoBCIQCg5NYXRjaFNlZW5SZXBseSJGChBNYXRjaFRhbGtSZXF1ZXN0EgoKAmlkGAEgASgEEiYKBHRhbGsYAiABKAsyGC50ZWFob3VzZS52MS5UYWxrUmVxdWVzdDLGAwoHTWF0Y2hlcxJHCgRMaXN0Eh0udGVhaG91c2UudjEuTWF0Y2hMaXN0UmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoTGlzdFJlcGx5IgOQAgESRwoESm9pbhIdLnRlYWhvdXNlLnYxLk1hdGNoSm9pblJlcXVlc3QaGy50ZWFob3VzZS52MS5NYXRjaEpvaW5SZXBseSIDkAICEk0KBkNhbmNlbBIfLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVxdWVzdBodLnRlYWhvdXNlLnYxLk1hdGNoQ2FuY2VsUmVwbHkiA5ACAhJNCgZSZXN1bHQSHy50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcXVlc3QaHS50ZWFob3VzZS52MS5NYXRjaFJlc3VsdFJlcGx5IgOQAgESQgoEVGFsaxIdLnRlYWhvdXNlLnYxLk1hdGNoVGFsa1JlcXVlc3QaFi50ZWFob3VzZS52MS5UYWxrUmVwbHkiA5ACAhJHCgRTZWVuEh0udGVhaG91c2UudjEuTWF0Y2hTZWVuUmVxdWVzdBobLnRlYWhvdXNlLnYxLk1hdGNoU2VlblJlcGx5IgOQAgJCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [
+	V,
+	j,
+	M
+]), b_ = /*@__PURE__*/ S(H, 0), x_ = /* @__PURE__ */ function(e) {
 	return e[e.STATE_UNSPECIFIED = 0] = "STATE_UNSPECIFIED", e[e.OPEN = 1] = "OPEN", e[e.PAUSED = 2] = "PAUSED", e[e.UNREACHABLE = 3] = "UNREACHABLE", e[e.FINISHED = 4] = "FINISHED", e;
-}({}), S_ = /*@__PURE__*/ S(V, 0, 0), C_ = /*@__PURE__*/ x(V, 1), w_ = /*@__PURE__*/ x(V, 2), T_ = /*@__PURE__*/ x(V, 3), E_ = /*@__PURE__*/ x(V, 4), e1 = /*@__PURE__*/ x(V, 5), t1 = /*@__PURE__*/ x(V, 6), n1 = /*@__PURE__*/ x(V, 7), r1 = /*@__PURE__*/ x(V, 8), i1 = /*@__PURE__*/ x(V, 9), a1 = /*@__PURE__*/ x(V, 10), o1 = /*@__PURE__*/ x(V, 11), s1 = /*@__PURE__*/ x(V, 12), c1 = /*@__PURE__*/ ls(V, 0), l1 = 1 << 20, u1 = (e) => e + 64, d1 = class {
+}({}), S_ = /*@__PURE__*/ C(H, 0, 0), C_ = /*@__PURE__*/ S(H, 1), w_ = /*@__PURE__*/ S(H, 2), T_ = /*@__PURE__*/ S(H, 3), E_ = /*@__PURE__*/ S(H, 4), e1 = /*@__PURE__*/ S(H, 5), t1 = /*@__PURE__*/ S(H, 6), n1 = /*@__PURE__*/ S(H, 7), r1 = /*@__PURE__*/ S(H, 8), i1 = /*@__PURE__*/ S(H, 9), a1 = /*@__PURE__*/ S(H, 10), o1 = /*@__PURE__*/ S(H, 11), s1 = /*@__PURE__*/ S(H, 12), c1 = /*@__PURE__*/ cs(H, 0), l1 = 1 << 20, u1 = (e) => e + 64, d1 = class {
 	hand = 0;
 	marks = /* @__PURE__ */ new Map();
 	unread = [];
@@ -5002,25 +5002,25 @@ var V = /*@__PURE__*/ w("CiRwa2cvd2lyZS93aXJlcGIvY29ycmVzcG9uZGVuY2UucHJvdG8SC3R
 		if (!(!t || t.position > e)) return this.unread.shift(), this.bytes -= u1(t.signal.value.length), t.signal;
 	}
 }, f1 = (e, t) => e.series === t.series ? e.number > t.number : e.series > t.series;
-z(), F();
-var p1 = class extends Error {}, m1 = class extends I {
+B(), I();
+var p1 = class extends Error {}, m1 = class extends L {
 	constructor() {
-		super(R.BAD_REQUEST, "the client has detached from the table");
+		super(z.BAD_REQUEST, "the client has detached from the table");
 	}
 }, h1 = ({ spent: e, asked: t = 0n }, n) => n !== 0n && (n === e || n < t), g1 = -1;
 function _1({ kind: e, payload: t }) {
 	try {
-		if (e === bs.SNAPSHOT) return C(mf, t);
-		let { body: n } = C(cd, t);
+		if (e === ys.SNAPSHOT) return w(pf, t);
+		let { body: n } = w(sd, t);
 		return n.case === "handStarted" ? { hand: n.value.hand } : n.case === "released" ? { release: n.value } : n.case === "seating" ? { seating: n.value } : {};
 	} catch {
 		return {};
 	}
 }
 var v1 = 100, [y1, b1] = [2, 4], x1 = 2n ** 63n, S1 = /* @__PURE__ */ new Set([
-	R.NUMBER_REUSED,
-	R.ALREADY_DECIDED,
-	R.NUMBER_GAP
+	z.NUMBER_REUSED,
+	z.ALREADY_DECIDED,
+	z.NUMBER_GAP
 ]), C1 = class {
 	e;
 	id;
@@ -5063,11 +5063,11 @@ var v1 = 100, [y1, b1] = [2, 4], x1 = 2n ** 63n, S1 = /* @__PURE__ */ new Set([
 	attach() {
 		let e = this.e, t = this.attached === e.gen && !this.behind && !this.lacks;
 		if (!e.online || e.held || this.pending === e.gen || t || e.current !== this) return;
-		let n = e.gen, r = b(Sm, y(Sm, { lastEvent: this.last }));
+		let n = e.gen, r = x(xm, b(xm, { lastEvent: this.last }));
 		this.pending = n, this.behind = this.lacks = this.doubtful = !1, e.ask({
 			method: "table.attach",
 			table: this.id,
-			reply: Cm,
+			reply: Sm,
 			once: !0,
 			payload: () => r,
 			ready: () => e.online,
@@ -5077,8 +5077,8 @@ var v1 = 100, [y1, b1] = [2, 4], x1 = 2n ** 63n, S1 = /* @__PURE__ */ new Set([
 	answered(e, t, n) {
 		let r = this.e;
 		if (this.pending === e && (this.pending = 0), e === r.gen && r.online && r.seats.get(this.id) === this) {
-			if (t === void 0 || L(t) === R.RESUME_INVALID) {
-				if (this.reseats || (this.seat = n?.watching ? g1 : n?.seat ?? 0), r.listener = this, this.deaf = this.behind, this.lacks = !1, this.moves.spent = void 0, this.match = n?.match || this.match, this.newest = n?.lastEvent ?? 0n, this.waiting && (this.waiting = !1, r.out.notices.push(y(pu, { body: {
+			if (t === void 0 || R(t) === z.RESUME_INVALID) {
+				if (this.reseats || (this.seat = n?.watching ? g1 : n?.seat ?? 0), r.listener = this, this.deaf = this.behind, this.lacks = !1, this.moves.spent = void 0, this.match = n?.match || this.match, this.newest = n?.lastEvent ?? 0n, this.waiting && (this.waiting = !1, r.out.notices.push(b(fu, { body: {
 					case: "waiting",
 					value: {
 						table: this.id,
@@ -5090,7 +5090,7 @@ var v1 = 100, [y1, b1] = [2, 4], x1 = 2n ** 63n, S1 = /* @__PURE__ */ new Set([
 				}
 				if (this.attached = e, r.current === this) for (let e of [...r.seats.values()]) e !== this && e.close(new m1());
 				this.behind && this.wake(), r.changed();
-			} else mg(t) ? (this.behind ||= this.attached === e, this.match !== 0n && L(t) === R.TABLE_UNAVAILABLE ? this.findMatch() : this.attachLater()) : this.end(t);
+			} else pg(t) ? (this.behind ||= this.attached === e, this.match !== 0n && R(t) === z.TABLE_UNAVAILABLE ? this.findMatch() : this.attachLater()) : this.end(t);
 		}
 	}
 	attachLater() {
@@ -5111,20 +5111,20 @@ var v1 = 100, [y1, b1] = [2, 4], x1 = 2n ** 63n, S1 = /* @__PURE__ */ new Set([
 		});
 	}
 	matchChanged({ kind: e, id: t, table: n }) {
-		e === M.STARTED && t !== 0n && t === this.match && n !== 0n && n !== this.id && this.lost();
+		e === N.STARTED && t !== 0n && t === this.match && n !== 0n && n !== this.id && this.lost();
 	}
 	lost() {
-		this.end(new I(R.TABLE_GONE, `match ${this.match} is no longer played at table ${this.id}`));
+		this.end(new L(z.TABLE_GONE, `match ${this.match} is no longer played at table ${this.id}`));
 	}
 	push(e) {
-		let { stats: t } = this.e, n = e.kind === bs.EVENT;
+		let { stats: t } = this.e, n = e.kind === ys.EVENT;
 		if (!this.behind) {
 			if (n && e.number <= this.last) t.duplicates++;
 			else {
 				if (n && e.number > this.last + 1n) {
 					if (this.pending === this.e.gen) return;
 					t.gaps++, this.behind = this.deaf = !0;
-				} else if (!n && e.kind !== bs.SNAPSHOT) return;
+				} else if (!n && e.kind !== ys.SNAPSHOT) return;
 				else this.events.length >= this.e.cfg.maxEvents ? (t.overflows++, this.behind = this.deaf = !0) : this.accept(e);
 				this.wake();
 			}
@@ -5133,7 +5133,7 @@ var v1 = 100, [y1, b1] = [2, 4], x1 = 2n ** 63n, S1 = /* @__PURE__ */ new Set([
 	accept(e) {
 		this.events.push(e), this.buffered++, this.last = e.number, this.faults = 0;
 		let { hand: t, seating: n, release: r } = _1(e);
-		t !== void 0 && this.heard.follow(t, e.kind === bs.EVENT), r?.ticket && this.e.queue.moved(this.id, r.ticket), n && (this.seat = n.seat ?? g1, this.reseats = this.moves.open = !0);
+		t !== void 0 && this.heard.follow(t, e.kind === ys.EVENT), r?.ticket && this.e.queue.moved(this.id, r.ticket), n && (this.seat = n.seat ?? g1, this.reseats = this.moves.open = !0);
 	}
 	receive() {
 		let e = this.events.shift();
@@ -5154,29 +5154,29 @@ var v1 = 100, [y1, b1] = [2, 4], x1 = 2n ** 63n, S1 = /* @__PURE__ */ new Set([
 		return e.online && !e.held && e.listener === this && !this.err && e.current === this ? this.read : void 0;
 	}
 	fault(e) {
-		this.faults++, this.faults >= b1 ? this.end(new I(R.BAD_FRAME, "the table's events cannot be decoded", { cause: e })) : this.faults >= y1 && (this.last = x1);
+		this.faults++, this.faults >= b1 ? this.end(new L(z.BAD_FRAME, "the table's events cannot be decoded", { cause: e })) : this.faults >= y1 && (this.last = x1);
 	}
 	startOver() {
 		this.events = [], this.last = x1, this.behind = this.deaf = !0, this.attach();
 	}
 	move(e, t) {
-		let n = xa(Em, e), r, { e: i, moves: a } = this, o = () => void (a.over || i.seats.get(this.id)?.doubt()), s = () => void (a.lane.length === 0 && i.moves.get(this.id) === a && i.moves.delete(this.id));
+		let n = ba(Tm, e), r, { e: i, moves: a } = this, o = () => void (a.over || i.seats.get(this.id)?.doubt()), s = () => void (a.lane.length === 0 && i.moves.get(this.id) === a && i.moves.delete(this.id));
 		a.asked = n.prompt || a.asked, this.err || i.moves.set(this.id, a);
-		let c = new l_(i, {
+		let c = new c_(i, {
 			method: "table.move",
 			table: this.id,
-			reply: eh,
+			reply: Em,
 			lane: a.lane,
 			ended: s,
 			ready: () => {
 				if (a.over) throw new m1();
-				if (!c.sent && h1(a, n.prompt)) throw new I(R.PROMPT_GONE, `prompt ${n.prompt} is closed`);
+				if (!c.sent && h1(a, n.prompt)) throw new L(z.PROMPT_GONE, `prompt ${n.prompt} is closed`);
 				return c.sent && this.err instanceof m1 ? i.online : this.ready();
 			},
-			payload: () => r ||= (n.number = a.next, b(Em, n)),
+			payload: () => r ||= (n.number = a.next, x(Tm, n)),
 			doubt: o,
 			done: (e) => {
-				(e === void 0 || L(e) === R.PROMPT_GONE) && c.replied && (a.spent = n.prompt || a.spent), e === void 0 ? n.number >= a.next && (a.next = n.number + 1n) : (c.replied ? S1.has(L(e)) : c.sent && !this.err && !this.e.err) && o(), this.e.later(() => t(n.number, e));
+				(e === void 0 || R(e) === z.PROMPT_GONE) && c.replied && (a.spent = n.prompt || a.spent), e === void 0 ? n.number >= a.next && (a.next = n.number + 1n) : (c.replied ? S1.has(R(e)) : c.sent && !this.err && !this.e.err) && o(), this.e.later(() => t(n.number, e));
 			}
 		});
 		return c.start();
@@ -5185,11 +5185,11 @@ var v1 = 100, [y1, b1] = [2, 4], x1 = 2n ** 63n, S1 = /* @__PURE__ */ new Set([
 		this.attached = 0, this.doubtful = this.asks(), this.attach();
 	}
 	leave(e) {
-		let t = b(sh, y(sh));
+		let t = x(oh, b(oh));
 		return this.e.leaving.add(this), this.e.ask({
 			method: "table.leave",
 			table: this.id,
-			reply: ch,
+			reply: sh,
 			payload: () => t,
 			ended: () => this.e.leaving.delete(this),
 			ready: () => {
@@ -5197,7 +5197,7 @@ var v1 = 100, [y1, b1] = [2, 4], x1 = 2n ** 63n, S1 = /* @__PURE__ */ new Set([
 				return this.e.online;
 			},
 			done: (t) => {
-				this.end(new p1("the table was left")), this.e.later(() => e(this.moves.over || L(t) === R.TABLE_GONE ? void 0 : t));
+				this.end(new p1("the table was left")), this.e.later(() => e(this.moves.over || R(t) === z.TABLE_GONE ? void 0 : t));
 			}
 		});
 	}
@@ -5206,7 +5206,7 @@ var v1 = 100, [y1, b1] = [2, 4], x1 = 2n ** 63n, S1 = /* @__PURE__ */ new Set([
 		e.seats.get(this.id) === this && (this.close(new m1()), e.ask({
 			method: "table.detach",
 			table: this.id,
-			reply: Tm,
+			reply: wm,
 			payload: () => /* @__PURE__ */ new Uint8Array(),
 			done: () => void 0,
 			ready: () => {
@@ -5231,7 +5231,7 @@ var v1 = 100, [y1, b1] = [2, 4], x1 = 2n ** 63n, S1 = /* @__PURE__ */ new Set([
 		this.e.later(this.wakeUp);
 	}
 };
-z(), F();
+B(), I();
 var w1 = () => ({
 	calls: [],
 	timers: [],
@@ -5241,13 +5241,13 @@ var w1 = () => ({
 }), T1 = class extends Error {
 	bye;
 	constructor(e) {
-		super(`the gateway said goodbye: ${R[e.code] ?? e.code} ${e.detail}`), this.bye = e;
+		super(`the gateway said goodbye: ${z[e.code] ?? e.code} ${e.detail}`), this.bye = e;
 	}
 	get rejected() {
 		return [
-			R.BAD_FRAME,
-			R.FRAME_TOO_LONG,
-			R.INTERNAL
+			z.BAD_FRAME,
+			z.FRAME_TOO_LONG,
+			z.INTERNAL
 		].includes(this.bye.code);
 	}
 }, E1 = class {
@@ -5260,8 +5260,8 @@ var w1 = () => ({
 		gaps: 0,
 		overflows: 0
 	};
-	queue = new Eg(this);
-	rooms = new f_(this);
+	queue = new Tg(this);
+	rooms = new d_(this);
 	err;
 	online = !1;
 	held = !1;
@@ -5280,7 +5280,7 @@ var w1 = () => ({
 	lastID = 0n;
 	series = /* @__PURE__ */ new Map();
 	constructor(e) {
-		this.cfg = e, this.login = y(up, { token: e.token });
+		this.cfg = e, this.login = b(lp, { token: e.token });
 	}
 	take() {
 		let e = this.out;
@@ -5289,38 +5289,38 @@ var w1 = () => ({
 	loginCall() {
 		this.logins++;
 		let { name: e, password: t, idToken: n } = this.cfg;
-		if (this.login.token === "" && n !== void 0) return y(_s, {
+		if (this.login.token === "" && n !== void 0) return b(gs, {
 			method: "auth.oidc",
-			payload: b(Ef, y(Ef, { idToken: n }))
+			payload: x(Tf, b(Tf, { idToken: n }))
 		});
-		if (this.login.token === "" && t !== void 0) return y(_s, {
+		if (this.login.token === "" && t !== void 0) return b(gs, {
 			method: "auth.login",
-			payload: b(Tf, y(Tf, {
+			payload: x(wf, b(wf, {
 				name: e,
 				password: t
 			}))
 		});
 		if (!this.cfg.cookie && this.login.token === "") {
-			let t = b(Cf, y(Cf, { name: e }));
-			return y(_s, {
+			let t = x(Sf, b(Sf, { name: e }));
+			return b(gs, {
 				method: "auth.guest",
 				payload: t
 			});
 		}
-		let r = y(wf, {
+		let r = b(Cf, {
 			token: this.login.token,
 			device: this.cfg.device,
 			attempt: this.logins,
 			epoch: this.login.epoch
 		});
-		return y(_s, {
+		return b(gs, {
 			method: this.late ? "auth.return" : "auth.resume",
-			payload: b(wf, r)
+			payload: x(Cf, r)
 		});
 	}
 	static loggedIn(e) {
-		if (e.code !== R.OK) throw new I(e.code, `the login: ${e.detail}`);
-		return C(up, e.payload);
+		if (e.code !== z.OK) throw new L(e.code, `the login: ${e.detail}`);
+		return w(lp, e.payload);
 	}
 	up(e) {
 		this.online ? (this.stats.departures++, this.lose("another one has taken its place")) : this.gen > 0 && this.stats.resumes++, this.gen === 0 && (this.firstEpoch = e.epoch), this.gen++, this.online = !0, this.late = !1, this.login = {
@@ -5337,7 +5337,7 @@ var w1 = () => ({
 		this.online = this.held = !1, this.listener = void 0, this.series.clear(), this.out.calls = [];
 		let t = this.calls;
 		this.calls = /* @__PURE__ */ new Map();
-		let n = new I(R.OUTCOME_UNKNOWN, `connection lost: ${e}`);
+		let n = new L(z.OUTCOME_UNKNOWN, `connection lost: ${e}`);
 		for (let e of this.open.filter((e) => e.isOf(t))) e.lost(n);
 	}
 	hold() {
@@ -5364,7 +5364,7 @@ var w1 = () => ({
 		this.calls.delete(e.id), t?.answered(e);
 	}
 	push(e) {
-		e.kind === bs.NOTICE ? this.notice(e) : this.seats.get(e.table)?.push(e);
+		e.kind === ys.NOTICE ? this.notice(e) : this.seats.get(e.table)?.push(e);
 	}
 	signal(e) {
 		e.series === 0n ? e.series = this.series.get(e.seat) ?? 0n : this.series.set(e.seat, e.series), this.listener?.hear(e);
@@ -5372,7 +5372,7 @@ var w1 = () => ({
 	notice(e) {
 		let t;
 		try {
-			t = C(pu, e.payload);
+			t = w(fu, e.payload);
 		} catch {
 			return;
 		}
@@ -5417,7 +5417,7 @@ var w1 = () => ({
 				return;
 			case "detached": {
 				let e = this.seats.get(n.value.table);
-				e && !e.asks() && e.end(new I(n.value.code, `the gateway could not attach to table ${e.id} again`));
+				e && !e.asks() && e.end(new L(n.value.code, `the gateway could not attach to table ${e.id} again`));
 			}
 		}
 	}
@@ -5426,26 +5426,26 @@ var w1 = () => ({
 			let { code: t, detail: n, reconnect: r, afterMs: i } = e.bye, a = this.gen > 0 && e.rejected;
 			return r || a ? { wait: i } : {
 				wait: 0,
-				final: new I(t, `the gateway ended the session: ${n}`)
+				final: new L(t, `the gateway ended the session: ${n}`)
 			};
 		}
-		switch (L(e)) {
-			case R.TOO_OFTEN: return { wait: 1e3 };
-			case R.TOKEN_EXPIRED: return this.late || this.login.token === "" && !this.cfg.cookie ? {
+		switch (R(e)) {
+			case z.TOO_OFTEN: return { wait: 1e3 };
+			case z.TOKEN_EXPIRED: return this.late || this.login.token === "" && !this.cfg.cookie ? {
 				wait: 0,
 				final: e
 			} : (this.late = !0, { wait: 0 });
-			case R.TOKEN_INVALID:
-			case R.BAD_REQUEST:
-			case R.SUPERSEDED:
-			case R.LOGGED_OUT:
-			case R.LOGIN_WRONG:
-			case R.BANNED:
-			case R.HAS_ACCOUNT:
-			case R.NAME_TAKEN:
-			case R.NAME_INVALID:
-			case R.VERSION_UNSUPPORTED:
-			case R.UNKNOWN_METHOD: return {
+			case z.TOKEN_INVALID:
+			case z.BAD_REQUEST:
+			case z.SUPERSEDED:
+			case z.LOGGED_OUT:
+			case z.LOGIN_WRONG:
+			case z.BANNED:
+			case z.HAS_ACCOUNT:
+			case z.NAME_TAKEN:
+			case z.NAME_INVALID:
+			case z.VERSION_UNSUPPORTED:
+			case z.UNKNOWN_METHOD: return {
 				wait: 0,
 				final: e
 			};
@@ -5492,7 +5492,7 @@ var w1 = () => ({
 		});
 	}
 	ask(e) {
-		return new l_(this, e).start();
+		return new c_(this, e).start();
 	}
 	nextID() {
 		return ++this.lastID;
@@ -5543,7 +5543,7 @@ var t0 = Date.now(), n0 = 1e3, U = () => t0 + Math.round(performance.now()), r0 
 		this.offset = e, this.jump = void 0, t && (t.by > 0 && n > t.by / 2 || t.correct(t.by));
 	}
 };
-F();
+I();
 var a0 = class {
 	base;
 	timeouts = 0;
@@ -5569,7 +5569,7 @@ var a0 = class {
 			headers: { Accept: "application/json; login=optional" }
 		});
 		if (e.status !== 204) return f0(e);
-		if (s0(e)) throw new I(R.NOT_LOGGED_IN, "log in first");
+		if (s0(e)) throw new L(z.NOT_LOGGED_IN, "log in first");
 		return f0(await this.ask("auth/resume", { method: "POST" }));
 	}
 	async logout() {
@@ -5592,8 +5592,8 @@ var a0 = class {
 		return f0(await this.ask(`auth/${e}`, p0(t)));
 	}
 	async ask(e, t) {
-		let n = t.method === "POST" && (!e.startsWith("auth/") || e === "auth/recover") ? R.OUTCOME_UNKNOWN : R.UNAVAILABLE, r = this.timeouts % 2 == 0 ? l0 : 3 * l0, i = (t) => {
-			throw t instanceof DOMException && t.name === "TimeoutError" && this.timeouts++, new I(n, e, { cause: t });
+		let n = t.method === "POST" && (!e.startsWith("auth/") || e === "auth/recover") ? z.OUTCOME_UNKNOWN : z.UNAVAILABLE, r = this.timeouts % 2 == 0 ? l0 : 3 * l0, i = (t) => {
+			throw t instanceof DOMException && t.name === "TimeoutError" && this.timeouts++, new L(n, e, { cause: t });
 		}, a = await d0(`${this.base}/api/v1/${e}`, {
 			...t,
 			credentials: "include",
@@ -5604,8 +5604,8 @@ var a0 = class {
 			let e = new Headers(t.headers).get("Accept") === o0 ? o0 : "application/json";
 			return a.headers.get("Content-Type")?.startsWith(e) && (s0(a) || !c0.has(this.base)) ? a : i(/* @__PURE__ */ Error("the answer is not the gateway's"));
 		}
-		let o = await e0(a), s = R[o?.code];
-		throw s ? new I(s, o?.detail) : (a.status === 403 && o?.detail && o.detail, new I(a.status >= 500 ? n : R.UNAVAILABLE, `${e}: ${a.status}`));
+		let o = await e0(a), s = z[o?.code];
+		throw s ? new L(s, o?.detail) : (a.status === 403 && o?.detail && o.detail, new L(a.status >= 500 ? n : z.UNAVAILABLE, `${e}: ${a.status}`));
 	}
 }, o0 = "application/protobuf", s0 = (e) => /\b[A-Z2-7]{26}\b/.test(e.headers.get("X-Request-Id") ?? ""), c0 = /* @__PURE__ */ new Set(), l0 = 15e3, u0 = 3;
 async function d0(e, t, n) {
@@ -5635,7 +5635,7 @@ async function d0(e, t, n) {
 }
 async function f0(e) {
 	let t = await e.json().catch(() => void 0);
-	if (!t || !/^\d+$/.test(t.player)) throw new I(R.UNAVAILABLE, "the answer is not the gateway's");
+	if (!t || !/^\d+$/.test(t.player)) throw new L(z.UNAVAILABLE, "the answer is not the gateway's");
 	return {
 		...t,
 		id: BigInt(t.player)
@@ -5655,7 +5655,7 @@ function m0(e, t) {
 		});
 	}
 }
-F(), fu(), F();
+I(), du(), I();
 var h0 = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] | 1n, g0 = class {
 	repeat;
 	dismissed = /* @__PURE__ */ new Set();
@@ -5687,32 +5687,32 @@ var h0 = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 			hands: n
 		}, e1, r);
 		if (!r?.aborted) return i;
-		throw await this.cancel(i), new I(R.NO_TICKET, "match.join: canceled");
+		throw await this.cancel(i), new L(z.NO_TICKET, "match.join: canceled");
 	}
 	async cancel(e) {
 		await this.repeat("match.cancel", t1, { ticket: e }, n1);
 	}
 	sendChallenge(e) {
-		return this.challengeCall("challenge.send", __, {
+		return this.challengeCall("challenge.send", g_, {
 			...e,
 			key: h0()
 		});
 	}
 	challengeRematch(e) {
-		return this.challengeCall("match.rematch", v_, {
+		return this.challengeCall("match.rematch", __, {
 			id: e,
 			key: h0()
 		});
 	}
 	challenge(e, t) {
-		return this.challengeCall(`challenge.${e}`, y_, t);
+		return this.challengeCall(`challenge.${e}`, v_, t);
 	}
 	async dismissChallenge(e) {
-		await this.repeat("challenge.dismiss", y_, { id: e }, b_);
+		await this.repeat("challenge.dismiss", v_, { id: e }, y_);
 	}
 	async challengeCall(e, t, n) {
-		let { challenge: r } = await this.repeat(e, t, n, b_);
-		if (!r) throw new I(R.BAD_FRAME, "the reply has no challenge");
+		let { challenge: r } = await this.repeat(e, t, n, y_);
+		if (!r) throw new L(z.BAD_FRAME, "the reply has no challenge");
 		return r;
 	}
 	talk(e, t) {
@@ -5723,21 +5723,21 @@ var h0 = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 				...t,
 				key: t.key || (n ? h0() : 0n)
 			}
-		}, du);
+		}, uu);
 	}
-	async dismiss(e, t = Promise.resolve(R.OK)) {
+	async dismiss(e, t = Promise.resolve(z.OK)) {
 		this.dismissed.add(e);
 		try {
-			await t === R.OK && await this.repeat("match.seen", a1, { id: e }, o1);
+			await t === z.OK && await this.repeat("match.seen", a1, { id: e }, o1);
 		} finally {
 			this.dismissed.delete(e);
 		}
 	}
 	async locate(e) {
 		let t = (await this.list()).matches.find((t) => t.id === e);
-		if (t && t.state !== H.FINISHED) return t.table;
+		if (t && t.state !== x_.FINISHED) return t.table;
 		let { view: n } = await this.repeat("match.result", r1, { id: e }, i1);
-		if (!n?.opened) throw new I(R.BAD_FRAME, "the result has no view");
+		if (!n?.opened) throw new L(z.BAD_FRAME, "the result has no view");
 		return {
 			...n,
 			opened: {
@@ -5778,7 +5778,7 @@ var h0 = () => crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0] 
 		return clearTimeout(this.timer), ++this.searches;
 	}
 };
-z();
+B();
 var y0 = {
 	"account.hands": "me/hands",
 	"account.profile": "me",
@@ -5793,12 +5793,12 @@ var y0 = {
 	"room.list": "rooms"
 };
 async function b0(e, t, n, r, i) {
-	let a = y(n, r), o = n.fields.filter((e) => function(e, t) {
+	let a = b(n, r), o = n.fields.filter((e) => function(e, t) {
 		return t.parent.typeName == e.$typeName && de(e, t);
 	}(a, e)), s = new URLSearchParams(o.map((e) => [e.jsonName, String(a[e.localName])]));
-	return C(i, await e.read(o.length > 0 ? `${y0[t]}?${s}` : y0[t]));
+	return w(i, await e.read(o.length > 0 ? `${y0[t]}?${s}` : y0[t]));
 }
-F();
+I();
 var x0 = 1e3, S0 = class {
 	s;
 	old;
@@ -5841,7 +5841,7 @@ var x0 = 1e3, S0 = class {
 	}
 	failed(e) {
 		let t = this.stage === "resuming";
-		this.stage !== "over" && (clearTimeout(this.timer), this.doubt ||= t && (L(e) === R.OK || pg(L(e))), this.line = void 0, this.stage = "waiting", this.lost === void 0 ? (this.s.engine.release(), this.s.settle(), U() < this.old.away ? this.after(this.s.pause(this.failures++)) : this.stage = "over") : (this.stage = "over", this.s.lost(this.old, this.reason(this.lost))));
+		this.stage !== "over" && (clearTimeout(this.timer), this.doubt ||= t && (R(e) === z.OK || fg(R(e))), this.line = void 0, this.stage = "waiting", this.lost === void 0 ? (this.s.engine.release(), this.s.settle(), U() < this.old.away ? this.after(this.s.pause(this.failures++)) : this.stage = "over") : (this.stage = "over", this.s.lost(this.old, this.reason(this.lost))));
 	}
 	ended(e) {
 		if (this.stage === "resuming") this.lost = e;
@@ -5921,7 +5921,7 @@ var x0 = 1e3, S0 = class {
 		this.size = Math.min(Math.max(n * this.size, sv), cv), this.unconfirmed -= this.probed, this.probed = 0, this.probing = !1;
 	}
 };
-z(), F();
+B(), I();
 var dv = 2, fv = 16384, pv = 8e3, mv = 3e3, hv = 5e3, gv = 2e3, _v = 3e4, vv = class {
 	owner;
 	clock = new nv();
@@ -6012,7 +6012,7 @@ var dv = 2, fv = 16384, pv = 8e3, mv = 3e3, hv = 5e3, gv = 2e3, _v = 3e4, vv = c
 	signal(e) {
 		let [t, n] = [e.value.length, this.welcome?.maxSignal];
 		if (n === void 0) return !1;
-		if (t > n) throw new I(R.BAD_REQUEST, `the signal has ${t} bytes, but the gateway allows ${n}`);
+		if (t > n) throw new L(z.BAD_REQUEST, `the signal has ${t} bytes, but the gateway allows ${n}`);
 		return this.window ??= new uv(this.clock.roundTrip() ?? 0), this.window.admit(t) ? (this.probeLater(this.window), this.send({
 			case: "signal",
 			value: e
@@ -6045,7 +6045,7 @@ var dv = 2, fv = 16384, pv = 8e3, mv = 3e3, hv = 5e3, gv = 2e3, _v = 3e4, vv = c
 		});
 	}
 	send(e) {
-		let t = b(fs, y(fs, { body: e }));
+		let t = x(ds, b(ds, { body: e }));
 		if (t.length > (this.welcome?.maxFrame || fv)) return !1;
 		this.sent = U();
 		let n = e.case !== "pong";
@@ -6060,9 +6060,9 @@ var dv = 2, fv = 16384, pv = 8e3, mv = 3e3, hv = 5e3, gv = 2e3, _v = 3e4, vv = c
 		this.hear();
 		let t;
 		try {
-			({body: t} = C(fs, e)), t.case === "push" && this.expand(t.value);
+			({body: t} = w(ds, e)), t.case === "push" && this.expand(t.value);
 		} catch (e) {
-			this.end(new ug("the gateway sent a message that cannot be decoded", { cause: e }));
+			this.end(new lg("the gateway sent a message that cannot be decoded", { cause: e }));
 			return;
 		}
 		switch (t.case) {
@@ -6111,7 +6111,7 @@ var dv = 2, fv = 16384, pv = 8e3, mv = 3e3, hv = 5e3, gv = 2e3, _v = 3e4, vv = c
 		this.end(/* @__PURE__ */ Error(`the gateway sent an unexpected ${t.case ?? "message"}`));
 	}
 	expand(e) {
-		e.coding === Ss.DELTA && (e.payload = function(e, t) {
+		e.coding === xs.DELTA && (e.payload = function(e, t) {
 			let n = () => /* @__PURE__ */ Error("a damaged view delta"), r = 0;
 			function i(e) {
 				for (let n = 0, i = 1; r < t.length; i *= 128) {
@@ -6142,7 +6142,7 @@ var dv = 2, fv = 16384, pv = 8e3, mv = 3e3, hv = 5e3, gv = 2e3, _v = 3e4, vv = c
 		return () => Math.min(this.clock.local(e.timeMs) ?? t, t);
 	}
 }, yv = 8e3, bv = 4e4, xv = 2, Sv = 2e3, Cv = () => /* @__PURE__ */ Error("the gateway does not answer");
-z(), F();
+B(), I();
 var wv = 50, Tv = 5e3, Ev = 3e4, ey = 1e3, ty = 1500, ny = class {
 	engine;
 	cfg;
@@ -6248,7 +6248,7 @@ var wv = 50, Tv = 5e3, Ev = 3e4, ey = 1e3, ty = 1500, ny = class {
 	}
 	signal(e, t) {
 		let n = e.signalAfter;
-		return n !== void 0 && !!this.line?.signal(y(ws, {
+		return n !== void 0 && !!this.line?.signal(b(Cs, {
 			...t,
 			after: n
 		}));
@@ -6336,7 +6336,7 @@ var wv = 50, Tv = 5e3, Ev = 3e4, ey = 1e3, ty = 1500, ny = class {
 			if ((t = this.departure.ended(t)) === void 0) return;
 			this.departure = void 0;
 		}
-		this.line = void 0, this.lastEnd = t, this.stage === "online" && (this.since = Date.now(), this.engine.down(t instanceof Error ? t.message : String(t)), t instanceof ug ? (this.engine.current?.fault(t), this.failures = this.faults++) : this.faults = 0);
+		this.line = void 0, this.lastEnd = t, this.stage === "online" && (this.since = Date.now(), this.engine.down(t instanceof Error ? t.message : String(t)), t instanceof lg ? (this.engine.current?.fault(t), this.failures = this.faults++) : this.faults = 0);
 		let { wait: n, final: r } = this.engine.comeBack(t);
 		if (r) {
 			this.stop(r);
@@ -6359,9 +6359,9 @@ var wv = 50, Tv = 5e3, Ev = 3e4, ey = 1e3, ty = 1500, ny = class {
 			for (;;) {
 				let t = this.engine.take();
 				if (e ||= t.changed, t.calls.length + t.timers.length + t.done.length + t.notices.length === 0) break;
-				for (let e of t.calls) this.line?.call(e) === !1 && this.engine.reply(y(vs, {
+				for (let e of t.calls) this.line?.call(e) === !1 && this.engine.reply(b(_s, {
 					id: e.id,
-					code: R.FRAME_TOO_LONG,
+					code: z.FRAME_TOO_LONG,
 					detail: "longer than the gateway accepts"
 				}));
 				for (let e of t.timers) setTimeout(() => {
@@ -6376,7 +6376,7 @@ var wv = 50, Tv = 5e3, Ev = 3e4, ey = 1e3, ty = 1500, ny = class {
 		e && (this.departure?.changed(), this.cfg.changed());
 	}
 };
-F();
+I();
 var ry = 4 << 20, iy = new TextDecoder(), ay = class {
 	announce;
 	listeners = /* @__PURE__ */ new Set();
@@ -6418,7 +6418,7 @@ var ry = 4 << 20, iy = new TextDecoder(), ay = class {
 	dropped({ reason: e, count: t }) {
 		this.tell({
 			kind: "dropped",
-			reason: Es[e] ?? "UNREACHABLE",
+			reason: Ts[e] ?? "UNREACHABLE",
 			count: t
 		});
 	}
@@ -6434,7 +6434,7 @@ var ry = 4 << 20, iy = new TextDecoder(), ay = class {
 	end() {
 		let e = new Set(this.kept.map(({ seat: e }) => e));
 		[this.kept, this.bytes] = [[], 0];
-		for (let t of e) this.tell({
+		for (let t of e) m0(this.listeners, {
 			kind: "cleared",
 			seat: t
 		});
@@ -6498,9 +6498,9 @@ var ry = 4 << 20, iy = new TextDecoder(), ay = class {
 		};
 	}
 };
-T(), fu(), il();
-var W = /*@__PURE__*/ w("Chxwa2cvd2lyZS93aXJlcGIvc29jaWFsLnByb3RvEgt0ZWFob3VzZS52MSIhChBFbnRlckNoYXRSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNIlcKDkVudGVyQ2hhdFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbGFzdBgCIAEoBBIRCglmb3JnZXRmdWwYAyABKAgiEgoQTGVhdmVDaGF0UmVxdWVzdCIQCg5MZWF2ZUNoYXRSZXBseSJfCgpTYXlSZXF1ZXN0EgoKAnRvGAEgASgEEgwKBHRleHQYAiABKAkSKgoFZW1vdGUYAyABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYBCABKAYiLwoIU2F5UmVwbHkSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lIkoKDExpbmVzUmVxdWVzdBIMCgR3aXRoGAEgASgEEg0KBWFmdGVyGAIgASgEEg4KBmJlZm9yZRgDIAEoBBINCgVsaW1pdBgEIAEoDSJPCgpMaW5lc1JlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDQoFdW50aWwYAiABKAQSDAoEbGFzdBgDIAEoBCIvCgtTYWlkUmVxdWVzdBIMCgRmcm9tGAEgASgGEhIKCmluX21hdGNoZXMYAiABKAgiUAoJU2FpZFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbmV4dBgCIAEoBhIPCgdtYXRjaGVzGAMgAygEIi0KDFRhbGtzUmVxdWVzdBIPCgd0aW1lX21zGAEgASgDEgwKBHdpdGgYAiABKAQiRgoKVGFsa3NSZXBseRIgCgV0YWxrcxgBIAMoCzIRLnRlYWhvdXNlLnYxLlRhbGsSFgoObXV0ZWRfdW50aWxfbXMYAiABKAMiUQoEVGFsaxIMCgR3aXRoGAEgASgEEgwKBG5hbWUYAiABKAkSDAoEbGFzdBgDIAEoBBIOCgZ1bnJlYWQYBCABKA0SDwoHdGltZV9tcxgFIAEoAyIfCg9SZWFkVGFsa1JlcXVlc3QSDAoEd2l0aBgBIAEoBCIPCg1SZWFkVGFsa1JlcGx5IiwKDEJsb2NrUmVxdWVzdBIOCgZwbGF5ZXIYASABKAQSDAoEdW5kbxgCIAEoCCIMCgpCbG9ja1JlcGx5IhAKDkJsb2NrZWRSZXF1ZXN0IjQKDEJsb2NrZWRSZXBseRIkCgdwbGF5ZXJzGAEgAygLMhMudGVhaG91c2UudjEuUGVyc29uIj8KEVJlcG9ydExpbmVSZXF1ZXN0EgwKBHdpdGgYASABKAQSDgoGbnVtYmVyGAIgASgEEgwKBHRleHQYAyABKAkiEQoPUmVwb3J0TGluZVJlcGx5IhAKDkZyaWVuZHNSZXF1ZXN0IjQKDEZyaWVuZHNSZXBseRIkCgdmcmllbmRzGAEgAygLMhMudGVhaG91c2UudjEuRnJpZW5kIjAKEEFza0ZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkiEAoOQXNrRnJpZW5kUmVwbHkiIwoRRHJvcEZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEIhEKD0Ryb3BGcmllbmRSZXBseSItCg1JbnZpdGVSZXF1ZXN0Eg4KBnBsYXllchgBIAEoBBIMCgRyb29tGAIgASgNIhwKC0ludml0ZVJlcGx5Eg0KBXRoZXJlGAEgASgIIh8KDVBlcnNvblJlcXVlc3QSDgoGcGxheWVyGAEgASgEIuABCgtQZXJzb25SZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSJgoFbW9kZXMYBiADKAsyFy50ZWFob3VzZS52MS5Nb2RlUmVjb3JkEicKBnJlY2VudBgHIAMoCzIXLnRlYWhvdXNlLnYxLlB1YmxpY0hhbmQSIwoGZnJpZW5kGAggASgLMhMudGVhaG91c2UudjEuRnJpZW5kEg8KB2Jsb2NrZWQYCSABKAgiOQoKTW9kZVJlY29yZBIMCgRtb2RlGAEgASgJEg4KBnJhdGluZxgCIAEoAxINCgVzY29yZRgDIAEoAyJECgpQdWJsaWNIYW5kEg0KBXF1ZXVlGAEgASgJEg0KBXNjb3JlGAIgASgDEhgKEGZpbmlzaGVkX3VuaXhfbXMYAyABKAMiDQoLTmV3c1JlcXVlc3QiLAoJTmV3c1JlcGx5Eh8KBG5ld3MYASADKAsyES50ZWFob3VzZS52MS5OZXdzQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [A, O]), dy = /*@__PURE__*/ x(W, 0), fy = /*@__PURE__*/ x(W, 1), py = /*@__PURE__*/ x(W, 2), my = /*@__PURE__*/ x(W, 3), hy = /*@__PURE__*/ x(W, 4), gy = /*@__PURE__*/ x(W, 5), _y = /*@__PURE__*/ x(W, 6), vy = /*@__PURE__*/ x(W, 7), yy = /*@__PURE__*/ x(W, 8), by = /*@__PURE__*/ x(W, 9), xy = /*@__PURE__*/ x(W, 10), Sy = /*@__PURE__*/ x(W, 11), Cy = /*@__PURE__*/ x(W, 12), wy = /*@__PURE__*/ x(W, 13), Ty = /*@__PURE__*/ x(W, 14), Ey = /*@__PURE__*/ x(W, 15), e2 = /*@__PURE__*/ x(W, 16), t2 = /*@__PURE__*/ x(W, 17), n2 = /*@__PURE__*/ x(W, 18), r2 = /*@__PURE__*/ x(W, 19), i2 = /*@__PURE__*/ x(W, 20), a2 = /*@__PURE__*/ x(W, 21), o2 = /*@__PURE__*/ x(W, 22), s2 = /*@__PURE__*/ x(W, 23), c2 = /*@__PURE__*/ x(W, 24), l2 = /*@__PURE__*/ x(W, 25), u2 = /*@__PURE__*/ x(W, 26), d2 = /*@__PURE__*/ x(W, 27), f2 = /*@__PURE__*/ x(W, 28), p2 = /*@__PURE__*/ x(W, 29), m2 = /*@__PURE__*/ x(W, 30), h2 = /*@__PURE__*/ x(W, 31), g2 = /*@__PURE__*/ x(W, 32), _2 = /*@__PURE__*/ x(W, 33), v2 = /*@__PURE__*/ x(W, 34);
-z(), il(), F();
+E(), du(), rl();
+var W = /*@__PURE__*/ T("Chxwa2cvd2lyZS93aXJlcGIvc29jaWFsLnByb3RvEgt0ZWFob3VzZS52MSIhChBFbnRlckNoYXRSZXF1ZXN0Eg0KBWxpbWl0GAEgASgNIlcKDkVudGVyQ2hhdFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbGFzdBgCIAEoBBIRCglmb3JnZXRmdWwYAyABKAgiEgoQTGVhdmVDaGF0UmVxdWVzdCIQCg5MZWF2ZUNoYXRSZXBseSJfCgpTYXlSZXF1ZXN0EgoKAnRvGAEgASgEEgwKBHRleHQYAiABKAkSKgoFZW1vdGUYAyABKA4yGy50ZWFob3VzZS52MS5DaGF0TGluZS5FbW90ZRILCgNrZXkYBCABKAYiLwoIU2F5UmVwbHkSIwoEbGluZRgBIAEoCzIVLnRlYWhvdXNlLnYxLkNoYXRMaW5lIkoKDExpbmVzUmVxdWVzdBIMCgR3aXRoGAEgASgEEg0KBWFmdGVyGAIgASgEEg4KBmJlZm9yZRgDIAEoBBINCgVsaW1pdBgEIAEoDSJPCgpMaW5lc1JlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDQoFdW50aWwYAiABKAQSDAoEbGFzdBgDIAEoBCIvCgtTYWlkUmVxdWVzdBIMCgRmcm9tGAEgASgGEhIKCmluX21hdGNoZXMYAiABKAgiUAoJU2FpZFJlcGx5EiQKBWxpbmVzGAEgAygLMhUudGVhaG91c2UudjEuQ2hhdExpbmUSDAoEbmV4dBgCIAEoBhIPCgdtYXRjaGVzGAMgAygEIi0KDFRhbGtzUmVxdWVzdBIPCgd0aW1lX21zGAEgASgDEgwKBHdpdGgYAiABKAQiRgoKVGFsa3NSZXBseRIgCgV0YWxrcxgBIAMoCzIRLnRlYWhvdXNlLnYxLlRhbGsSFgoObXV0ZWRfdW50aWxfbXMYAiABKAMiUQoEVGFsaxIMCgR3aXRoGAEgASgEEgwKBG5hbWUYAiABKAkSDAoEbGFzdBgDIAEoBBIOCgZ1bnJlYWQYBCABKA0SDwoHdGltZV9tcxgFIAEoAyIfCg9SZWFkVGFsa1JlcXVlc3QSDAoEd2l0aBgBIAEoBCIPCg1SZWFkVGFsa1JlcGx5IiwKDEJsb2NrUmVxdWVzdBIOCgZwbGF5ZXIYASABKAQSDAoEdW5kbxgCIAEoCCIMCgpCbG9ja1JlcGx5IhAKDkJsb2NrZWRSZXF1ZXN0IjQKDEJsb2NrZWRSZXBseRIkCgdwbGF5ZXJzGAEgAygLMhMudGVhaG91c2UudjEuUGVyc29uIj8KEVJlcG9ydExpbmVSZXF1ZXN0EgwKBHdpdGgYASABKAQSDgoGbnVtYmVyGAIgASgEEgwKBHRleHQYAyABKAkiEQoPUmVwb3J0TGluZVJlcGx5IhAKDkZyaWVuZHNSZXF1ZXN0IjQKDEZyaWVuZHNSZXBseRIkCgdmcmllbmRzGAEgAygLMhMudGVhaG91c2UudjEuRnJpZW5kIjAKEEFza0ZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEEgwKBG5hbWUYAiABKAkiEAoOQXNrRnJpZW5kUmVwbHkiIwoRRHJvcEZyaWVuZFJlcXVlc3QSDgoGcGxheWVyGAEgASgEIhEKD0Ryb3BGcmllbmRSZXBseSItCg1JbnZpdGVSZXF1ZXN0Eg4KBnBsYXllchgBIAEoBBIMCgRyb29tGAIgASgNIhwKC0ludml0ZVJlcGx5Eg0KBXRoZXJlGAEgASgIIh8KDVBlcnNvblJlcXVlc3QSDgoGcGxheWVyGAEgASgEIuABCgtQZXJzb25SZXBseRIOCgZwbGF5ZXIYASABKAQSDAoEbmFtZRgCIAEoCRIOCgZyYXRpbmcYAyABKAMSDQoFc2NvcmUYBCABKAMSDQoFaGFuZHMYBSABKAQSJgoFbW9kZXMYBiADKAsyFy50ZWFob3VzZS52MS5Nb2RlUmVjb3JkEicKBnJlY2VudBgHIAMoCzIXLnRlYWhvdXNlLnYxLlB1YmxpY0hhbmQSIwoGZnJpZW5kGAggASgLMhMudGVhaG91c2UudjEuRnJpZW5kEg8KB2Jsb2NrZWQYCSABKAgiOQoKTW9kZVJlY29yZBIMCgRtb2RlGAEgASgJEg4KBnJhdGluZxgCIAEoAxINCgVzY29yZRgDIAEoAyJECgpQdWJsaWNIYW5kEg0KBXF1ZXVlGAEgASgJEg0KBXNjb3JlGAIgASgDEhgKEGZpbmlzaGVkX3VuaXhfbXMYAyABKAMiDQoLTmV3c1JlcXVlc3QiLAoJTmV3c1JlcGx5Eh8KBG5ld3MYASADKAsyES50ZWFob3VzZS52MS5OZXdzQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw", [j, k]), dy = /*@__PURE__*/ S(W, 0), fy = /*@__PURE__*/ S(W, 1), py = /*@__PURE__*/ S(W, 2), my = /*@__PURE__*/ S(W, 3), hy = /*@__PURE__*/ S(W, 4), gy = /*@__PURE__*/ S(W, 5), _y = /*@__PURE__*/ S(W, 6), vy = /*@__PURE__*/ S(W, 7), yy = /*@__PURE__*/ S(W, 8), by = /*@__PURE__*/ S(W, 9), xy = /*@__PURE__*/ S(W, 10), Sy = /*@__PURE__*/ S(W, 11), Cy = /*@__PURE__*/ S(W, 12), wy = /*@__PURE__*/ S(W, 13), Ty = /*@__PURE__*/ S(W, 14), Ey = /*@__PURE__*/ S(W, 15), e2 = /*@__PURE__*/ S(W, 16), t2 = /*@__PURE__*/ S(W, 17), n2 = /*@__PURE__*/ S(W, 18), r2 = /*@__PURE__*/ S(W, 19), i2 = /*@__PURE__*/ S(W, 20), a2 = /*@__PURE__*/ S(W, 21), o2 = /*@__PURE__*/ S(W, 22), s2 = /*@__PURE__*/ S(W, 23), c2 = /*@__PURE__*/ S(W, 24), l2 = /*@__PURE__*/ S(W, 25), u2 = /*@__PURE__*/ S(W, 26), d2 = /*@__PURE__*/ S(W, 27), f2 = /*@__PURE__*/ S(W, 28), p2 = /*@__PURE__*/ S(W, 29), m2 = /*@__PURE__*/ S(W, 30), h2 = /*@__PURE__*/ S(W, 31), g2 = /*@__PURE__*/ S(W, 32), _2 = /*@__PURE__*/ S(W, 33), v2 = /*@__PURE__*/ S(W, 34);
+B(), rl(), I();
 var y2 = 150, b2 = 3e3, x2 = 3e3, S2 = 5e3, C2 = 15e3, w2 = class {
 	tab;
 	api;
@@ -6629,8 +6629,8 @@ var y2 = 150, b2 = 3e3, x2 = 3e3, S2 = 5e3, C2 = 15e3, w2 = class {
 	}
 	askCluster(e = "nobody") {
 		let t = b0(this.api, "player.profile", p2, { player: this.player }, m2).then(({ friend: t }) => t ? T2[t.presence] ?? "live" : e, (t) => {
-			let n = L(t);
-			return fg(n) && this.owner.identify(), n === R.NOT_FOUND || n === R.UNKNOWN_METHOD ? e : "unknown";
+			let n = R(t);
+			return dg(n) && this.owner.identify(), n === z.NOT_FOUND || n === z.UNKNOWN_METHOD ? e : "unknown";
 		});
 		return new Promise((e) => {
 			let n = setTimeout(() => e("unknown"), b2);
@@ -6650,7 +6650,7 @@ var y2 = 150, b2 = 3e3, x2 = 3e3, S2 = 5e3, C2 = 15e3, w2 = class {
 		try {
 			t = await b0(this.api, "match.list", w_, {}, T_);
 		} catch (e) {
-			fg(L(e)) && this.owner.identify();
+			dg(R(e)) && this.owner.identify();
 			return;
 		}
 		if (!this.standby || e !== this.timers) return;
@@ -6663,28 +6663,28 @@ var y2 = 150, b2 = 3e3, x2 = 3e3, S2 = 5e3, C2 = 15e3, w2 = class {
 		for (let e of n ? t4(n, t) : []) this.owner.tell(e);
 	}
 }, T2 = {
-	[Tc.AWAY]: "nobody",
-	[Tc.ONLINE]: "idle"
+	[wc.AWAY]: "nobody",
+	[wc.ONLINE]: "idle"
 }, E2 = {
 	nobody: "closed",
 	idle: "elsewhere",
 	hidden: "playing",
 	live: "playing",
 	unknown: "unknown"
-}, e4 = (e) => e.state === H.OPEN && e.yourTurn;
+}, e4 = (e) => e.state === x_.OPEN && e.yourTurn;
 function t4(e, t) {
 	return t.matches.flatMap((t) => {
 		let n = e.matches.find(({ id: e }) => e === t.id), r = (e) => [{
 			case: "matchChanged",
-			value: y(mu, {
+			value: b(pu, {
 				kind: e,
 				id: t.id,
 				deadlineUnixMs: t.deadlineUnixMs
 			})
 		}];
-		if (t.state === H.FINISHED) return n && n.state !== H.FINISHED ? r(M.FINISHED) : [];
+		if (t.state === x_.FINISHED) return n && n.state !== x_.FINISHED ? r(N.FINISHED) : [];
 		let i = e4(t) && !(n && e4(n));
-		return [...n ? [] : r(M.STARTED), ...i ? r(M.YOUR_TURN) : []];
+		return [...n ? [] : r(N.STARTED), ...i ? r(N.YOUR_TURN) : []];
 	});
 }
 var n4 = "teahouse.v1", r4 = 500, i4 = 43, a4 = 46, o4 = 16 << 20;
@@ -6720,17 +6720,17 @@ function s4(e, t = (e, t) => new WebSocket(e, t)) {
 	};
 }
 var c4, l4, u4, d4, f4 = e((() => {
-	T(), c4 = /*@__PURE__*/ w("CiBwa2cvZ29tb2t1L2dvbW9rdXBiL2dvbW9rdS5wcm90bxISdGVhaG91c2UuZ29tb2t1LnYxImoKBE1vdmUSKgoFcGxhY2UYASABKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnRIABIsCgZyZXNpZ24YAiABKAsyGi50ZWFob3VzZS5nb21va3UudjEuUmVzaWduSABCCAoGYW5zd2VyIh0KBVBvaW50EgkKAXgYASABKA0SCQoBeRgCIAEoDSIICgZSZXNpZ24ikwEKBUV2ZW50EioKBWJlZ3VuGAEgASgLMhkudGVhaG91c2UuZ29tb2t1LnYxLkJlZ3VuSAASLAoGcGxhY2VkGAIgASgLMhoudGVhaG91c2UuZ29tb2t1LnYxLlBsYWNlZEgAEigKBG92ZXIYAyABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckgAQgYKBGJvZHkiJAoFQmVndW4SDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDSJACgZQbGFjZWQSDAoEc2VhdBgBIAEoDRIoCgVwb2ludBgCIAEoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCLSAQoET3ZlchIvCgZyZWFzb24YASABKA4yHy50ZWFob3VzZS5nb21va3UudjEuT3Zlci5SZWFzb24SEwoGd2lubmVyGAIgASgNSACIAQESJwoEbGluZRgDIAMoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCJQCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASBwoDUk9XEAESCAoERlVMTBACEgwKCFJFU0lHTkVEEAMSDQoJVElNRURfT1VUEARCCQoHX3dpbm5lciIOCgZQcm9tcHRKBAgBEAIioQEKBFZpZXcSDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDRIpCgZzdG9uZXMYAyADKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnQSEQoEdHVybhgEIAEoDUgAiAEBEg0KBWV4YWN0GAUgASgIEiYKBG92ZXIYBiABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckIHCgVfdHVybiJpCgVTdGF0ZRINCgVydWxlcxgBIAEoCRIOCgZkZWFsZXIYAiABKA0SDgoGc3RvbmVzGAMgAygNEjEKCGdpdmVuX3VwGAQgASgOMh8udGVhaG91c2UuZ29tb2t1LnYxLk92ZXIuUmVhc29uQidaJXRlYWhvdXNlL3BrZy9nb21va3UvZ29tb2t1cGI7Z29tb2t1cGJiBnByb3RvMw"), l4 = /*@__PURE__*/ x(c4, 0), u4 = /*@__PURE__*/ x(c4, 3), d4 = /*@__PURE__*/ x(c4, 8);
+	E(), c4 = /*@__PURE__*/ T("CiBwa2cvZ29tb2t1L2dvbW9rdXBiL2dvbW9rdS5wcm90bxISdGVhaG91c2UuZ29tb2t1LnYxImoKBE1vdmUSKgoFcGxhY2UYASABKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnRIABIsCgZyZXNpZ24YAiABKAsyGi50ZWFob3VzZS5nb21va3UudjEuUmVzaWduSABCCAoGYW5zd2VyIh0KBVBvaW50EgkKAXgYASABKA0SCQoBeRgCIAEoDSIICgZSZXNpZ24ikwEKBUV2ZW50EioKBWJlZ3VuGAEgASgLMhkudGVhaG91c2UuZ29tb2t1LnYxLkJlZ3VuSAASLAoGcGxhY2VkGAIgASgLMhoudGVhaG91c2UuZ29tb2t1LnYxLlBsYWNlZEgAEigKBG92ZXIYAyABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckgAQgYKBGJvZHkiJAoFQmVndW4SDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDSJACgZQbGFjZWQSDAoEc2VhdBgBIAEoDRIoCgVwb2ludBgCIAEoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCLSAQoET3ZlchIvCgZyZWFzb24YASABKA4yHy50ZWFob3VzZS5nb21va3UudjEuT3Zlci5SZWFzb24SEwoGd2lubmVyGAIgASgNSACIAQESJwoEbGluZRgDIAMoCzIZLnRlYWhvdXNlLmdvbW9rdS52MS5Qb2ludCJQCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASBwoDUk9XEAESCAoERlVMTBACEgwKCFJFU0lHTkVEEAMSDQoJVElNRURfT1VUEARCCQoHX3dpbm5lciIOCgZQcm9tcHRKBAgBEAIioQEKBFZpZXcSDAoEc2l6ZRgBIAEoDRINCgVibGFjaxgCIAEoDRIpCgZzdG9uZXMYAyADKAsyGS50ZWFob3VzZS5nb21va3UudjEuUG9pbnQSEQoEdHVybhgEIAEoDUgAiAEBEg0KBWV4YWN0GAUgASgIEiYKBG92ZXIYBiABKAsyGC50ZWFob3VzZS5nb21va3UudjEuT3ZlckIHCgVfdHVybiJpCgVTdGF0ZRINCgVydWxlcxgBIAEoCRIOCgZkZWFsZXIYAiABKA0SDgoGc3RvbmVzGAMgAygNEjEKCGdpdmVuX3VwGAQgASgOMh8udGVhaG91c2UuZ29tb2t1LnYxLk92ZXIuUmVhc29uQidaJXRlYWhvdXNlL3BrZy9nb21va3UvZ29tb2t1cGI7Z29tb2t1cGJiBnByb3RvMw"), l4 = /*@__PURE__*/ S(c4, 0), u4 = /*@__PURE__*/ S(c4, 3), d4 = /*@__PURE__*/ S(c4, 8);
 })), p4 = e((() => {
 	f4();
 })), m4, h4, g4, G, _4, v4, y4, K, b4, x4, S4 = e((() => {
-	T(), m4 = /*@__PURE__*/ w("Ci1wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL21haGpvbmcucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEixQEKBE1vdmUSKQoEc3dhcBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuU3dhcEgAEg4KBHZvaWQYAiABKA1IABIUCgpkaXNjYXJkX2lkGAMgASgNSAASEQoHYW5fZ2FuZxgEIAEoDUgAEhEKB2J1X2dhbmcYBSABKA1IABIpCgRjYWxsGAYgASgOMhkudGVhaG91c2UubWFoam9uZy52MS5DYWxsSAASEQoHZGlzY2FyZBgHIAEoDUgAQggKBmFuc3dlciIiCgRTd2FwEgsKA2lkcxgBIAMoDRINCgV0aWxlcxgCIAMoDSLwBAoFRXZlbnQSKQoEZGVhbBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuRGVhbEgAEjEKCGFuc3dlcmVkGAIgASgLMh0udGVhaG91c2UubWFoam9uZy52MS5BbnN3ZXJlZEgAEi8KB3N3YXBwZWQYAyABKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLlN3YXBwZWRIABIrCgV2b2lkcxgEIAEoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuVm9pZHNIABIpCgRkcmF3GAUgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5EcmF3SAASLwoHZGlzY2FyZBgGIAEoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuRGlzY2FyZEgAEikKBHBlbmcYByABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLlBlbmdIABI/ChBidV9nYW5nX2RlY2xhcmVkGAggASgLMiMudGVhaG91c2UubWFoam9uZy52MS5CdUdhbmdEZWNsYXJlZEgAEikKBGdhbmcYCSABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkdhbmdIABInCgN3aW4YCiABKAsyGC50ZWFob3VzZS5tYWhqb25nLnYxLldpbkgAEjIKCWhhbmRfb3ZlchgLIAEoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuSGFuZE92ZXJIABIpCgRsZWZ0GAwgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5MZWZ0SAASKAoFaXRlbXMYDyADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW1CBgoEYm9keSIkCgREZWFsEg4KBmRlYWxlchgBIAEoDRIMCgRoYW5kGAIgAygNIjMKCEFuc3dlcmVkEicKBG1vdmUYASABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUiSwoHU3dhcHBlZBIRCglkaXJlY3Rpb24YASABKA0SDQoFZ2l2ZW4YAiADKA0SEAoIcmVjZWl2ZWQYAyADKA0SDAoEaGFuZBgEIAMoDSIWCgVWb2lkcxINCgVzdWl0cxgBIAMoDSJTCgREcmF3EgwKBHNlYXQYASABKA0SEQoEdGlsZRgCIAEoDUgAiAEBEhMKC3JlcGxhY2VtZW50GAMgASgIEgwKBHdhbGwYBCABKA1CBwoFX3RpbGUiMwoHRGlzY2FyZBIMCgRzZWF0GAEgASgNEhEKBHRpbGUYAiABKA1IAIgBAUIHCgVfdGlsZSJZCgRQZW5nEgwKBHNlYXQYASABKA0SJwoEbWVsZBgCIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTWVsZBIRCgR0aWxlGAMgASgNSACIAQFCBwoFX3RpbGUiOgoOQnVHYW5nRGVjbGFyZWQSDAoEc2VhdBgBIAEoDRIRCgR0aWxlGAIgASgNSACIAQFCBwoFX3RpbGUiPQoER2FuZxIMCgRzZWF0GAEgASgNEicKBG1lbGQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQijwEKCEhhbmRPdmVyEiUKA2VuZBgBIAEoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kEi0KBWhhbmRzGAIgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYAyADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyIUCgRMZWZ0EgwKBHNlYXQYASABKA0iGgoJU2hvd25IYW5kEg0KBXRpbGVzGAEgAygNIsIBCgRNZWxkEiwKBHR5cGUYASABKA4yHi50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQuVHlwZRIRCgRraW5kGAIgASgNSACIAQESEQoEZnJvbRgDIAEoDUgBiAEBIk4KBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEggKBFBFTkcQARIMCghaSElfR0FORxACEgsKB0JVX0dBTkcQAxILCgdBTl9HQU5HEARCBwoFX2tpbmRCBwoFX2Zyb21KBAgEEAUinQIKA1dpbhIMCgRzZWF0GAEgASgNEgwKBGZyb20YAiABKA0SEQoEdGlsZRgDIAEoDUgAiAEBEikKA2hvdxgEIAEoDjIcLnRlYWhvdXNlLm1haGpvbmcudjEuV2luLkhvdxIqCgRmYW5zGAUgAygLMhwudGVhaG91c2UubWFoam9uZy52MS5GYW5JdGVtEgsKA3JhdxgGIAEoBRILCgNmYW4YByABKAUSDgoGcG9pbnRzGAggASgDEgwKBGhhbmQYCSADKA0SDQoFdGl0bGUYCiABKAkiQAoDSG93EhMKD0hPV19VTlNQRUNJRklFRBAAEggKBFpJTU8QARILCgdESUFOUEFPEAISDQoJUUlBTkdHQU5HEANCBwoFX3RpbGUiPAoHRmFuSXRlbRIkCgJpZBgBIAEoDjIYLnRlYWhvdXNlLm1haGpvbmcudjEuRmFuEgsKA2ZhbhgCIAEoBSLvAQoESXRlbRIqCgN3aHkYASABKA4yHS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0uV2h5EgwKBGZyb20YAiABKA0SCgoCdG8YAyABKA0SDgoGcG9pbnRzGAQgASgDEg0KBWV2ZW50GAUgASgNIoEBCgNXaHkSEwoPV0hZX1VOU1BFQ0lGSUVEEAASBwoDV0lOEAESDAoIWkhJX0dBTkcQAhILCgdCVV9HQU5HEAMSCwoHQU5fR0FORxAEEgwKCFRSQU5TRkVSEAUSCwoHSFVBX1pIVRAGEgwKCFRVSV9TSFVJEAcSCwoHREFfSklBTxAIIqsCCgNFbmQSLwoGcmVhc29uGAEgASgOMh8udGVhaG91c2UubWFoam9uZy52MS5FbmQuUmVhc29uEi8KBnN0YXR1cxgCIAMoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kLlN0YXR1cxIOCgZzY29yZXMYAyADKAMSEwoLbmV4dF9kZWFsZXIYBCABKA0iTQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEg0KCVRIUkVFX1dPThABEg4KCldBTExfRU1QVFkQAhIMCghPTkVfTEVGVBADIk4KBlN0YXR1cxIPCgtOT1RfQ0hFQ0tFRBAAEgcKA1dPThABEgcKA1BJRxACEgkKBVJFQURZEAMSDQoJTk9UX1JFQURZEAQSBwoDT1VUEAUi1wIKBlByb21wdBIuCgRraW5kGAEgASgOMiAudGVhaG91c2UubWFoam9uZy52MS5Qcm9tcHQuS2luZBIKCgJodRgCIAEoCBIPCgdhbl9nYW5nGAMgAygNEg8KB2J1X2dhbmcYBCADKA0SDwoHZGlzY2FyZBgFIAMoDRIMCgRnYW5nGAYgASgIEgwKBHBlbmcYByABKAgSEQoEdGlsZRgIIAEoDUgAiAEBEhEKBGZyb20YCSABKA1IAYgBARIuCghwcmV2aWV3cxgMIAMoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldyJOCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFQgcKBV90aWxlQgcKBV9mcm9tSgQIChALSgQICxAMIqsCCgdQcmV2aWV3EjMKBmFuc3dlchgBIAEoDjIjLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldy5BbnN3ZXISEQoEa2luZBgCIAEoDUgAiAEBEioKBGZhbnMYAyADKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbkl0ZW0SCwoDZmFuGAQgASgFEg0KBXRpdGxlGAUgASgJEioKBnBheWVycxgGIAMoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuUGF5ZXISDQoFbGF0ZXIYByABKAgiTAoGQW5zd2VyEhYKEkFOU1dFUl9VTlNQRUNJRklFRBAAEgYKAkhVEAESCAoER0FORxACEgsKB0FOX0dBTkcQAxILCgdCVV9HQU5HEARCBwoFX2tpbmQiJQoFUGF5ZXISDAoEc2VhdBgBIAEoDRIOCgZwb2ludHMYAiABKAMi2QMKBFZpZXcSEQoEc2VhdBgBIAEoDUgAiAEBEg4KBmRlYWxlchgCIAEoDRIuCgVwaGFzZRgDIAEoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuVmlldy5QaGFzZRIRCgR0dXJuGAQgASgNSAGIAQESEQoEb3BlbhgFIAEoDUgCiAEBEgwKBHdhbGwYBiABKA0SFgoOc3dhcF9kaXJlY3Rpb24YByABKA0SDAoEaGFuZBgIIAMoDRISCgVkcmF3bhgJIAEoDUgDiAEBEg0KBWdpdmVuGAogAygNEhAKCHJlY2VpdmVkGAsgAygNEhEKBHZvaWQYDCABKA1IBIgBARIsCgVzZWF0cxgNIAMoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuU2VhdFZpZXcSJQoDZW5kGA4gASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQiWQoFUGhhc2USFQoRUEhBU0VfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFEgcKA0VORBAGQgcKBV9zZWF0QgcKBV90dXJuQgcKBV9vcGVuQggKBl9kcmF3bkIHCgVfdm9pZCLoAQoIU2VhdFZpZXcSEQoJY29uY2VhbGVkGAEgASgNEigKBW1lbGRzGAIgAygLMhkudGVhaG91c2UubWFoam9uZy52MS5NZWxkEg0KBXJpdmVyGAMgAygNEhIKCmNsYWltZWRfYnkYBCADKA0SEQoEdm9pZBgFIAEoDUgAiAEBEgsKA291dBgGIAEoCBIOCgZsb2NrZWQYByABKAgSJgoEd2lucxgIIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEg0KBXNjb3JlGAkgASgDEgwKBGhhbmQYCiADKA1CBwoFX3ZvaWQi4AEKB1N1bW1hcnkSJQoDZW5kGAEgASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQSKAoFaXRlbXMYAiADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0SJgoEd2lucxgDIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEi0KBWhhbmRzGAQgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYBSADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyI1CglTZWF0TWVsZHMSKAoFbWVsZHMYASADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQqQgoEQ2FsbBIUChBDQUxMX1VOU1BFQ0lGSUVEEAASBgoCSFUQARIICgRHQU5HEAISCAoEUEVORxADEggKBFBBU1MQBCqyAgoDRmFuEhMKD0ZBTl9VTlNQRUNJRklFRBAAEgsKB1BJTkdfSFUQARIOCgpEVUlfRFVJX0hVEAISCgoGUUlfRFVJEAMSDwoLREFJX1lBT19KSVUQBBINCglKSUFOR19EVUkQBRIQCgxKSU5fR09VX0RJQU8QBhIOCgpRSU5HX1lJX1NFEAcSBwoDR0VOEAgSDAoITUVOX1FJTkcQCRIPCgtaSE9OR19aSEFORxAKEgwKCFpJTU9fRkFOEAsSEgoOR0FOR19TSEFOR19IVUEQDBISCg5HQU5HX1NIQU5HX1BBTxANEhEKDVFJQU5HX0dBTkdfSFUQDhISCg5IQUlfRElfTEFPX1lVRRAPEg4KCkhBSV9ESV9QQU8QEBILCgdUSUFOX0hVEBESCQoFRElfSFUQEkI0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z"), h4 = /*@__PURE__*/ x(m4, 0), g4 = /*@__PURE__*/ x(m4, 2), G = /* @__PURE__ */ function(e) {
+	E(), m4 = /*@__PURE__*/ T("Ci1wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL21haGpvbmcucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEixQEKBE1vdmUSKQoEc3dhcBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuU3dhcEgAEg4KBHZvaWQYAiABKA1IABIUCgpkaXNjYXJkX2lkGAMgASgNSAASEQoHYW5fZ2FuZxgEIAEoDUgAEhEKB2J1X2dhbmcYBSABKA1IABIpCgRjYWxsGAYgASgOMhkudGVhaG91c2UubWFoam9uZy52MS5DYWxsSAASEQoHZGlzY2FyZBgHIAEoDUgAQggKBmFuc3dlciIiCgRTd2FwEgsKA2lkcxgBIAMoDRINCgV0aWxlcxgCIAMoDSLwBAoFRXZlbnQSKQoEZGVhbBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuRGVhbEgAEjEKCGFuc3dlcmVkGAIgASgLMh0udGVhaG91c2UubWFoam9uZy52MS5BbnN3ZXJlZEgAEi8KB3N3YXBwZWQYAyABKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLlN3YXBwZWRIABIrCgV2b2lkcxgEIAEoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuVm9pZHNIABIpCgRkcmF3GAUgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5EcmF3SAASLwoHZGlzY2FyZBgGIAEoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuRGlzY2FyZEgAEikKBHBlbmcYByABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLlBlbmdIABI/ChBidV9nYW5nX2RlY2xhcmVkGAggASgLMiMudGVhaG91c2UubWFoam9uZy52MS5CdUdhbmdEZWNsYXJlZEgAEikKBGdhbmcYCSABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkdhbmdIABInCgN3aW4YCiABKAsyGC50ZWFob3VzZS5tYWhqb25nLnYxLldpbkgAEjIKCWhhbmRfb3ZlchgLIAEoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuSGFuZE92ZXJIABIpCgRsZWZ0GAwgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5MZWZ0SAASKAoFaXRlbXMYDyADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW1CBgoEYm9keSIkCgREZWFsEg4KBmRlYWxlchgBIAEoDRIMCgRoYW5kGAIgAygNIjMKCEFuc3dlcmVkEicKBG1vdmUYASABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUiSwoHU3dhcHBlZBIRCglkaXJlY3Rpb24YASABKA0SDQoFZ2l2ZW4YAiADKA0SEAoIcmVjZWl2ZWQYAyADKA0SDAoEaGFuZBgEIAMoDSIWCgVWb2lkcxINCgVzdWl0cxgBIAMoDSJTCgREcmF3EgwKBHNlYXQYASABKA0SEQoEdGlsZRgCIAEoDUgAiAEBEhMKC3JlcGxhY2VtZW50GAMgASgIEgwKBHdhbGwYBCABKA1CBwoFX3RpbGUiMwoHRGlzY2FyZBIMCgRzZWF0GAEgASgNEhEKBHRpbGUYAiABKA1IAIgBAUIHCgVfdGlsZSJZCgRQZW5nEgwKBHNlYXQYASABKA0SJwoEbWVsZBgCIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTWVsZBIRCgR0aWxlGAMgASgNSACIAQFCBwoFX3RpbGUiOgoOQnVHYW5nRGVjbGFyZWQSDAoEc2VhdBgBIAEoDRIRCgR0aWxlGAIgASgNSACIAQFCBwoFX3RpbGUiPQoER2FuZxIMCgRzZWF0GAEgASgNEicKBG1lbGQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQijwEKCEhhbmRPdmVyEiUKA2VuZBgBIAEoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kEi0KBWhhbmRzGAIgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYAyADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyIUCgRMZWZ0EgwKBHNlYXQYASABKA0iGgoJU2hvd25IYW5kEg0KBXRpbGVzGAEgAygNIsIBCgRNZWxkEiwKBHR5cGUYASABKA4yHi50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQuVHlwZRIRCgRraW5kGAIgASgNSACIAQESEQoEZnJvbRgDIAEoDUgBiAEBIk4KBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEggKBFBFTkcQARIMCghaSElfR0FORxACEgsKB0JVX0dBTkcQAxILCgdBTl9HQU5HEARCBwoFX2tpbmRCBwoFX2Zyb21KBAgEEAUinQIKA1dpbhIMCgRzZWF0GAEgASgNEgwKBGZyb20YAiABKA0SEQoEdGlsZRgDIAEoDUgAiAEBEikKA2hvdxgEIAEoDjIcLnRlYWhvdXNlLm1haGpvbmcudjEuV2luLkhvdxIqCgRmYW5zGAUgAygLMhwudGVhaG91c2UubWFoam9uZy52MS5GYW5JdGVtEgsKA3JhdxgGIAEoBRILCgNmYW4YByABKAUSDgoGcG9pbnRzGAggASgDEgwKBGhhbmQYCSADKA0SDQoFdGl0bGUYCiABKAkiQAoDSG93EhMKD0hPV19VTlNQRUNJRklFRBAAEggKBFpJTU8QARILCgdESUFOUEFPEAISDQoJUUlBTkdHQU5HEANCBwoFX3RpbGUiPAoHRmFuSXRlbRIkCgJpZBgBIAEoDjIYLnRlYWhvdXNlLm1haGpvbmcudjEuRmFuEgsKA2ZhbhgCIAEoBSLvAQoESXRlbRIqCgN3aHkYASABKA4yHS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0uV2h5EgwKBGZyb20YAiABKA0SCgoCdG8YAyABKA0SDgoGcG9pbnRzGAQgASgDEg0KBWV2ZW50GAUgASgNIoEBCgNXaHkSEwoPV0hZX1VOU1BFQ0lGSUVEEAASBwoDV0lOEAESDAoIWkhJX0dBTkcQAhILCgdCVV9HQU5HEAMSCwoHQU5fR0FORxAEEgwKCFRSQU5TRkVSEAUSCwoHSFVBX1pIVRAGEgwKCFRVSV9TSFVJEAcSCwoHREFfSklBTxAIIqsCCgNFbmQSLwoGcmVhc29uGAEgASgOMh8udGVhaG91c2UubWFoam9uZy52MS5FbmQuUmVhc29uEi8KBnN0YXR1cxgCIAMoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuRW5kLlN0YXR1cxIOCgZzY29yZXMYAyADKAMSEwoLbmV4dF9kZWFsZXIYBCABKA0iTQoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEg0KCVRIUkVFX1dPThABEg4KCldBTExfRU1QVFkQAhIMCghPTkVfTEVGVBADIk4KBlN0YXR1cxIPCgtOT1RfQ0hFQ0tFRBAAEgcKA1dPThABEgcKA1BJRxACEgkKBVJFQURZEAMSDQoJTk9UX1JFQURZEAQSBwoDT1VUEAUi1wIKBlByb21wdBIuCgRraW5kGAEgASgOMiAudGVhaG91c2UubWFoam9uZy52MS5Qcm9tcHQuS2luZBIKCgJodRgCIAEoCBIPCgdhbl9nYW5nGAMgAygNEg8KB2J1X2dhbmcYBCADKA0SDwoHZGlzY2FyZBgFIAMoDRIMCgRnYW5nGAYgASgIEgwKBHBlbmcYByABKAgSEQoEdGlsZRgIIAEoDUgAiAEBEhEKBGZyb20YCSABKA1IAYgBARIuCghwcmV2aWV3cxgMIAMoCzIcLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldyJOCgRLaW5kEhQKEEtJTkRfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFQgcKBV90aWxlQgcKBV9mcm9tSgQIChALSgQICxAMIqsCCgdQcmV2aWV3EjMKBmFuc3dlchgBIAEoDjIjLnRlYWhvdXNlLm1haGpvbmcudjEuUHJldmlldy5BbnN3ZXISEQoEa2luZBgCIAEoDUgAiAEBEioKBGZhbnMYAyADKAsyHC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbkl0ZW0SCwoDZmFuGAQgASgFEg0KBXRpdGxlGAUgASgJEioKBnBheWVycxgGIAMoCzIaLnRlYWhvdXNlLm1haGpvbmcudjEuUGF5ZXISDQoFbGF0ZXIYByABKAgiTAoGQW5zd2VyEhYKEkFOU1dFUl9VTlNQRUNJRklFRBAAEgYKAkhVEAESCAoER0FORxACEgsKB0FOX0dBTkcQAxILCgdCVV9HQU5HEARCBwoFX2tpbmQiJQoFUGF5ZXISDAoEc2VhdBgBIAEoDRIOCgZwb2ludHMYAiABKAMi2QMKBFZpZXcSEQoEc2VhdBgBIAEoDUgAiAEBEg4KBmRlYWxlchgCIAEoDRIuCgVwaGFzZRgDIAEoDjIfLnRlYWhvdXNlLm1haGpvbmcudjEuVmlldy5QaGFzZRIRCgR0dXJuGAQgASgNSAGIAQESEQoEb3BlbhgFIAEoDUgCiAEBEgwKBHdhbGwYBiABKA0SFgoOc3dhcF9kaXJlY3Rpb24YByABKA0SDAoEaGFuZBgIIAMoDRISCgVkcmF3bhgJIAEoDUgDiAEBEg0KBWdpdmVuGAogAygNEhAKCHJlY2VpdmVkGAsgAygNEhEKBHZvaWQYDCABKA1IBIgBARIsCgVzZWF0cxgNIAMoCzIdLnRlYWhvdXNlLm1haGpvbmcudjEuU2VhdFZpZXcSJQoDZW5kGA4gASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQiWQoFUGhhc2USFQoRUEhBU0VfVU5TUEVDSUZJRUQQABIICgRTV0FQEAESCAoEVk9JRBACEggKBFRVUk4QAxIJCgVDTEFJTRAEEgcKA1JPQhAFEgcKA0VORBAGQgcKBV9zZWF0QgcKBV90dXJuQgcKBV9vcGVuQggKBl9kcmF3bkIHCgVfdm9pZCLoAQoIU2VhdFZpZXcSEQoJY29uY2VhbGVkGAEgASgNEigKBW1lbGRzGAIgAygLMhkudGVhaG91c2UubWFoam9uZy52MS5NZWxkEg0KBXJpdmVyGAMgAygNEhIKCmNsYWltZWRfYnkYBCADKA0SEQoEdm9pZBgFIAEoDUgAiAEBEgsKA291dBgGIAEoCBIOCgZsb2NrZWQYByABKAgSJgoEd2lucxgIIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEg0KBXNjb3JlGAkgASgDEgwKBGhhbmQYCiADKA1CBwoFX3ZvaWQi4AEKB1N1bW1hcnkSJQoDZW5kGAEgASgLMhgudGVhaG91c2UubWFoam9uZy52MS5FbmQSKAoFaXRlbXMYAiADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLkl0ZW0SJgoEd2lucxgDIAMoCzIYLnRlYWhvdXNlLm1haGpvbmcudjEuV2luEi0KBWhhbmRzGAQgAygLMh4udGVhaG91c2UubWFoam9uZy52MS5TaG93bkhhbmQSLQoFbWVsZHMYBSADKAsyHi50ZWFob3VzZS5tYWhqb25nLnYxLlNlYXRNZWxkcyI1CglTZWF0TWVsZHMSKAoFbWVsZHMYASADKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1lbGQqQgoEQ2FsbBIUChBDQUxMX1VOU1BFQ0lGSUVEEAASBgoCSFUQARIICgRHQU5HEAISCAoEUEVORxADEggKBFBBU1MQBCqyAgoDRmFuEhMKD0ZBTl9VTlNQRUNJRklFRBAAEgsKB1BJTkdfSFUQARIOCgpEVUlfRFVJX0hVEAISCgoGUUlfRFVJEAMSDwoLREFJX1lBT19KSVUQBBINCglKSUFOR19EVUkQBRIQCgxKSU5fR09VX0RJQU8QBhIOCgpRSU5HX1lJX1NFEAcSBwoDR0VOEAgSDAoITUVOX1FJTkcQCRIPCgtaSE9OR19aSEFORxAKEgwKCFpJTU9fRkFOEAsSEgoOR0FOR19TSEFOR19IVUEQDBISCg5HQU5HX1NIQU5HX1BBTxANEhEKDVFJQU5HX0dBTkdfSFUQDhISCg5IQUlfRElfTEFPX1lVRRAPEg4KCkhBSV9ESV9QQU8QEBILCgdUSUFOX0hVEBESCQoFRElfSFUQEkI0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z"), h4 = /*@__PURE__*/ S(m4, 0), g4 = /*@__PURE__*/ S(m4, 2), G = /* @__PURE__ */ function(e) {
 		return e[e.TYPE_UNSPECIFIED = 0] = "TYPE_UNSPECIFIED", e[e.PENG = 1] = "PENG", e[e.ZHI_GANG = 2] = "ZHI_GANG", e[e.BU_GANG = 3] = "BU_GANG", e[e.AN_GANG = 4] = "AN_GANG", e;
 	}({}), _4 = /* @__PURE__ */ function(e) {
 		return e[e.HOW_UNSPECIFIED = 0] = "HOW_UNSPECIFIED", e[e.ZIMO = 1] = "ZIMO", e[e.DIANPAO = 2] = "DIANPAO", e[e.QIANGGANG = 3] = "QIANGGANG", e;
-	}({}), v4 = /*@__PURE__*/ x(m4, 20), y4 = /*@__PURE__*/ x(m4, 23), K = /* @__PURE__ */ function(e) {
+	}({}), v4 = /*@__PURE__*/ S(m4, 20), y4 = /*@__PURE__*/ S(m4, 23), K = /* @__PURE__ */ function(e) {
 		return e[e.PHASE_UNSPECIFIED = 0] = "PHASE_UNSPECIFIED", e[e.SWAP = 1] = "SWAP", e[e.VOID = 2] = "VOID", e[e.TURN = 3] = "TURN", e[e.CLAIM = 4] = "CLAIM", e[e.ROB = 5] = "ROB", e[e.END = 6] = "END", e;
-	}({}), b4 = /*@__PURE__*/ x(m4, 24), x4 = /*@__PURE__*/ x(m4, 25);
+	}({}), b4 = /*@__PURE__*/ S(m4, 24), x4 = /*@__PURE__*/ S(m4, 25);
 })), C4 = e((() => {
 	S4();
 }));
@@ -6854,7 +6854,7 @@ function l3(e) {
 	return e.toSorted((e, t) => e - t);
 }
 var q, u3 = e((() => {
-	z(), C4(), q = class extends Error {};
+	B(), C4(), q = class extends Error {};
 }));
 function d3(e) {
 	return Promise.all(e.revealed.map((t) => f3(e, t, e.deals.find((e) => e.hand === t.hand))));
@@ -7021,7 +7021,7 @@ var b3, x3, S3, C3, w3 = e((() => {
 		e
 	]))), x3 = 4, S3 = 64, C3 = 8;
 })), T3 = e((() => {
-	z(), p4(), u3();
+	B(), p4(), u3();
 }));
 function E3({ resigned: e, forfeited: t, moves: n, autoMoves: r, rating: i }) {
 	return {
@@ -7036,11 +7036,11 @@ function E3({ resigned: e, forfeited: t, moves: n, autoMoves: r, rating: i }) {
 	};
 }
 var e6, t6 = e((() => {
-	F(), e6 = {
-		[bf.PLAYED]: "played",
-		[bf.TIMEOUT]: "timeout",
-		[bf.RESIGNATION]: "resignation",
-		[bf.VOIDED]: "voided"
+	I(), e6 = {
+		[yf.PLAYED]: "played",
+		[yf.TIMEOUT]: "timeout",
+		[yf.RESIGNATION]: "resignation",
+		[yf.VOIDED]: "voided"
 	};
 }));
 function n6(e, t) {
@@ -7068,7 +7068,7 @@ function n6(e, t) {
 	};
 }
 function r6(e, t, n) {
-	return t.kind === bs.SNAPSHOT ? tb(e, C(mf, t.payload), n) : t.kind === bs.EVENT ? i6(e, C(cd, t.payload), t.number, n) : e;
+	return t.kind === ys.SNAPSHOT ? tb(e, w(pf, t.payload), n) : t.kind === ys.EVENT ? i6(e, w(sd, t.payload), t.number, n) : e;
 }
 function i6(e, t, n, r) {
 	return e = function(e, t, n, r) {
@@ -7245,7 +7245,7 @@ function o6(e, t) {
 		here: e.player === 0n,
 		ready: !1,
 		autoPlay: !1,
-		autoPlayWhy: rf.REASON_UNSPECIFIED,
+		autoPlayWhy: nf.REASON_UNSPECIFIED,
 		total: 0,
 		score: 0,
 		...e.team > 0 && { team: e.team },
@@ -7343,7 +7343,7 @@ function p6(e, { hand: t, scores: n, totals: r, game: i, drawn: a }) {
 		scores: n.map(Number),
 		totals: r.map(Number),
 		settled: !1,
-		mahjong: e.game === "mahjong" ? C(x4, i) : void 0,
+		mahjong: e.game === "mahjong" ? w(x4, i) : void 0,
 		...a && { drawn: a },
 		...e.chairs && { seats: e.seats }
 	};
@@ -7351,7 +7351,7 @@ function p6(e, { hand: t, scores: n, totals: r, game: i, drawn: a }) {
 function m6(e, { ended: t, view: n }) {
 	if (!t) return;
 	let r = p6(e, t);
-	return n.length > 0 && e.json && (r.view = ab(n)), n.length > 0 && e.game === "gomoku" && (r.gomoku = C(d4, n)), r;
+	return n.length > 0 && e.json && (r.view = ab(n)), n.length > 0 && e.game === "gomoku" && (r.gomoku = w(d4, n)), r;
 }
 function h6(e, t, n) {
 	let r = e.results.at(-1), i = e.match && r?.hand === t - 1 ? {
@@ -7464,7 +7464,7 @@ function x6({ game: e, json: t }, n, r, i) {
 		askedAt: i,
 		...y6(i, r.limitMs, r.reserveMs)
 	};
-	return r.optional && (a.optional = !0), e === "mahjong" && (a.mahjong = C(v4, r.game)), e === "gomoku" && (a.gomoku = !0), t && (a.moves = ab(r.game).moves), a;
+	return r.optional && (a.optional = !0), e === "mahjong" && (a.mahjong = w(v4, r.game)), e === "gomoku" && (a.gomoku = !0), t && (a.moves = ab(r.game).moves), a;
 }
 function S6(e, { ending: t, places: n, unrated: r, unratedReason: i, lostOnTime: a, seatResults: o, drawn: s, aborted: c }, l) {
 	return {
@@ -7514,9 +7514,9 @@ function w6(e, t, n) {
 		view: ab(t)
 	}, n, { kind: "view" });
 	if (e.game === "gomoku") {
-		let r = C(u4, t), i = function(e, t, n) {
+		let r = w(u4, t), i = function(e, t, n) {
 			let r = t.body;
-			if (r.case === "begun") return y(d4, {
+			if (r.case === "begun") return b(d4, {
 				size: r.value.size,
 				black: r.value.black,
 				turn: r.value.black,
@@ -7549,15 +7549,15 @@ function w6(e, t, n) {
 		question: void 0,
 		turn: void 0
 	}, n, { kind: "unknown" });
-	let r = C(g4, t), i = function(e, t, n, r) {
+	let r = w(g4, t), i = function(e, t, n, r) {
 		if (t.body.case === "deal") return function(e, t, n) {
-			return y(y4, {
+			return b(y4, {
 				seat: t < 0 ? void 0 : t,
 				dealer: w4(e.dealer),
 				phase: n.swap === !1 ? K.VOID : K.SWAP,
 				wall: 55,
 				hand: e.hand,
-				seats: Array.from({ length: 4 }, (t, n) => y(b4, { concealed: n === e.dealer ? 14 : 13 }))
+				seats: Array.from({ length: 4 }, (t, n) => b(b4, { concealed: n === e.dealer ? 14 : 13 }))
 			});
 		}(t.body.value, n, r);
 		if (e?.seats.length !== 4) throw new q("an event before the deal");
@@ -7768,7 +7768,7 @@ function tb(e, t, n) {
 			here: t.here[n] ?? !0,
 			ready: t.ready[n] ?? !1,
 			...t.resigned[n] && { resigned: !0 },
-			autoPlayWhy: t.autoPlay[n] && r.seats[n]?.autoPlay ? r.seats[n].autoPlayWhy : rf.REASON_UNSPECIFIED
+			autoPlayWhy: t.autoPlay[n] && r.seats[n]?.autoPlay ? r.seats[n].autoPlayWhy : nf.REASON_UNSPECIFIED
 		}))
 	}, t.committed) {
 		let { hand: r, commitment: i, waitMs: a } = t.committed;
@@ -7778,7 +7778,7 @@ function tb(e, t, n) {
 			dealBy: n.at + a
 		}, r > t.hand && (e = v6(e, r, (e) => e.commitment ? {} : { commitment: i }));
 	}
-	e.between = t.hand === 0 || t.roundEnded || t.finished !== void 0 || (t.committed?.hand ?? 0) > t.hand, t.game.length > 0 && e.game === "mahjong" ? (e.mahjong = C(y4, t.game), e.between ||= e.mahjong.phase === K.END, e.lastDiscard = E6(e.mahjong), e = T6(e)) : t.game.length > 0 && e.game === "gomoku" ? (e.gomoku = C(d4, t.game), e.between ||= e.gomoku.over !== void 0) : t.game.length > 0 && e.json && (e.view = ab(t.game)), e = {
+	e.between = t.hand === 0 || t.roundEnded || t.finished !== void 0 || (t.committed?.hand ?? 0) > t.hand, t.game.length > 0 && e.game === "mahjong" ? (e.mahjong = w(y4, t.game), e.between ||= e.mahjong.phase === K.END, e.lastDiscard = E6(e.mahjong), e = T6(e)) : t.game.length > 0 && e.game === "gomoku" ? (e.gomoku = w(d4, t.game), e.between ||= e.gomoku.over !== void 0) : t.game.length > 0 && e.json && (e.view = ab(t.game)), e = {
 		...e,
 		...function(e, t) {
 			let n = t.seats.every((t, n) => t.player === e.seats[n]?.player) ? t.log : [];
@@ -7799,8 +7799,8 @@ function nb(e, t) {
 	};
 }
 var rb, ib, ab, ob, sb, cb, lb = e((() => {
-	z(), p4(), C4(), F(), T3(), u3(), t6(), rb = 400, ib = {
-		delayed: R.SETTLEMENT_DELAYED,
+	B(), p4(), C4(), I(), T3(), u3(), t6(), rb = 400, ib = {
+		delayed: z.SETTLEMENT_DELAYED,
 		endDelayed: !0
 	}, ab = (e) => JSON.parse(new TextDecoder().decode(e)), ob = (e) => e?.reason ? {
 		unseated: e.reason,
@@ -7813,7 +7813,7 @@ var rb, ib, ab, ob, sb, cb, lb = e((() => {
 })), ub = /* @__PURE__ */ t({
 	answered: () => db,
 	dealt: () => v6,
-	mayLeave: () => vg,
+	mayLeave: () => _g,
 	paused: () => nb,
 	placed: () => fb,
 	shown: () => tb,
@@ -7821,7 +7821,7 @@ var rb, ib, ab, ob, sb, cb, lb = e((() => {
 	take: () => r6,
 	verify: () => d3
 }), db, fb, pb = e((() => {
-	z(), p4(), C4(), w3(), lb(), db = (e) => b(h4, y(h4, { answer: e })), fb = (e) => b(l4, y(l4, { answer: e ? {
+	B(), p4(), C4(), w3(), lb(), db = (e) => x(h4, b(h4, { answer: e })), fb = (e) => x(l4, b(l4, { answer: e ? {
 		case: "place",
 		value: e
 	} : {
@@ -7829,9 +7829,9 @@ var rb, ib, ab, ob, sb, cb, lb = e((() => {
 		value: {}
 	} }));
 })), mb, hb, gb = e((() => {
-	T(), S4(), mb = /*@__PURE__*/ w("Cipwa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL2hpbnQucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEi5wMKBEhpbnQSJwoEbW92ZRgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTW92ZRItCgN3aHkYAiABKA4yIC50ZWFob3VzZS5tYWhqb25nLnYxLkhpbnQuUmVhc29uEhEKBHN1aXQYAyABKA1IAIgBARIUCgdpbnN0ZWFkGAQgASgNSAGIAQESDQoFd2FpdHMYBSADKA0SDQoFdGlsZXMYBiABKA0SDAoEYXdheRgHIAEoDRIlCgNhaW0YCCADKA4yGC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbhILCgNub3cYCSABKAMSDQoFbGF0ZXIYCiABKAMi2QEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABINCglQUk9NSVNJTkcQARIKCgZGT1JDRUQQAhIKCgZMT0NLRUQQAxIOCgpMRUFTVF9TVUlUEAQSDgoKVk9JRF9GSVJTVBAFEgkKBVNBRkVSEAYSCQoFUkVBRFkQBxIKCgZORUFSRVIQCBIKCgZISUdIRVIQCRILCgdXSU5fTk9XEAoSCwoHUExBWV9PThALEg0KCUZSRUVfR0FORxAMEg0KCVBBSURfR0FORxANEgoKBkNMT1NFRBAOQgcKBV9zdWl0QgoKCF9pbnN0ZWFkIooBCgZSZXZpZXcSJwoEaGludBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuSGludBIpCgZwbGF5ZWQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUSLAoHb3B0aW9ucxgDIAMoCzIbLnRlYWhvdXNlLm1haGpvbmcudjEuT3B0aW9uIl8KBk9wdGlvbhInCgRtb3ZlGAEgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5Nb3ZlEg0KBXZhbHVlGAIgASgDEg0KBXNoYXJlGAMgASgNEg4KBmRhbmdlchgEIAEoA0I0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z", [m4]), hb = /*@__PURE__*/ x(mb, 0);
+	E(), S4(), mb = /*@__PURE__*/ T("Cipwa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiL2hpbnQucHJvdG8SE3RlYWhvdXNlLm1haGpvbmcudjEi5wMKBEhpbnQSJwoEbW92ZRgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuTW92ZRItCgN3aHkYAiABKA4yIC50ZWFob3VzZS5tYWhqb25nLnYxLkhpbnQuUmVhc29uEhEKBHN1aXQYAyABKA1IAIgBARIUCgdpbnN0ZWFkGAQgASgNSAGIAQESDQoFd2FpdHMYBSADKA0SDQoFdGlsZXMYBiABKA0SDAoEYXdheRgHIAEoDRIlCgNhaW0YCCADKA4yGC50ZWFob3VzZS5tYWhqb25nLnYxLkZhbhILCgNub3cYCSABKAMSDQoFbGF0ZXIYCiABKAMi2QEKBlJlYXNvbhIWChJSRUFTT05fVU5TUEVDSUZJRUQQABINCglQUk9NSVNJTkcQARIKCgZGT1JDRUQQAhIKCgZMT0NLRUQQAxIOCgpMRUFTVF9TVUlUEAQSDgoKVk9JRF9GSVJTVBAFEgkKBVNBRkVSEAYSCQoFUkVBRFkQBxIKCgZORUFSRVIQCBIKCgZISUdIRVIQCRILCgdXSU5fTk9XEAoSCwoHUExBWV9PThALEg0KCUZSRUVfR0FORxAMEg0KCVBBSURfR0FORxANEgoKBkNMT1NFRBAOQgcKBV9zdWl0QgoKCF9pbnN0ZWFkIooBCgZSZXZpZXcSJwoEaGludBgBIAEoCzIZLnRlYWhvdXNlLm1haGpvbmcudjEuSGludBIpCgZwbGF5ZWQYAiABKAsyGS50ZWFob3VzZS5tYWhqb25nLnYxLk1vdmUSLAoHb3B0aW9ucxgDIAMoCzIbLnRlYWhvdXNlLm1haGpvbmcudjEuT3B0aW9uIl8KBk9wdGlvbhInCgRtb3ZlGAEgASgLMhkudGVhaG91c2UubWFoam9uZy52MS5Nb3ZlEg0KBXZhbHVlGAIgASgDEg0KBXNoYXJlGAMgASgNEg4KBmRhbmdlchgEIAEoA0I0WjJ0ZWFob3VzZS9wa2cvbWFoam9uZy90YWJsZWdhbWUvbWFoam9uZ3BiO21haGpvbmdwYmIGcHJvdG8z", [m4]), hb = /*@__PURE__*/ S(mb, 0);
 })), _b, vb, yb, bb = e((() => {
-	T(), _b = /*@__PURE__*/ w("Chtwa2cvd2lyZS93aXJlcGIvaGludHMucHJvdG8SC3RlYWhvdXNlLnYxIh4KDEhpbnRzUmVxdWVzdBIOCgZwcm9tcHQYASABKAQiGgoKSGludHNSZXBseRIMCgRoaW50GAEgASgMQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), vb = /*@__PURE__*/ x(_b, 0), yb = /*@__PURE__*/ x(_b, 1);
+	E(), _b = /*@__PURE__*/ T("Chtwa2cvd2lyZS93aXJlcGIvaGludHMucHJvdG8SC3RlYWhvdXNlLnYxIh4KDEhpbnRzUmVxdWVzdBIOCgZwcm9tcHQYASABKAQiGgoKSGludHNSZXBseRIMCgRoaW50GAEgASgMQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), vb = /*@__PURE__*/ S(_b, 0), yb = /*@__PURE__*/ S(_b, 1);
 })), xb = e((() => {
 	gb(), bb();
 })), Sb = /* @__PURE__ */ t({
@@ -7839,26 +7839,26 @@ var rb, ib, ab, ob, sb, cb, lb = e((() => {
 	HintsRequestSchema: () => vb,
 	read: () => Cb
 }), Cb, wb = e((() => {
-	z(), xb(), Cb = (e) => C(hb, e);
+	B(), xb(), Cb = (e) => w(hb, e);
 }));
-z(), F();
+B(), I();
 var Tb = 1e3;
 function Eb(e) {
 	return new c8(e);
 }
 var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ */ new Set([
-	R.OK,
-	R.PROMPT_GONE,
-	R.SUPERSEDED,
-	R.LOGGED_OUT
+	z.OK,
+	z.PROMPT_GONE,
+	z.SUPERSEDED,
+	z.LOGGED_OUT
 ]), s8 = {
-	offerDraw: P.OFFER_DRAW,
-	acceptDraw: P.ACCEPT_DRAW,
-	declineDraw: P.DECLINE_DRAW,
-	abort: P.ABORT,
-	sitOut: P.SIT_OUT,
-	sitIn: P.SIT_IN,
-	changeTable: P.MOVE_TABLE
+	offerDraw: F.OFFER_DRAW,
+	acceptDraw: F.ACCEPT_DRAW,
+	declineDraw: F.DECLINE_DRAW,
+	abort: F.ABORT,
+	sitOut: F.SIT_OUT,
+	sitIn: F.SIT_IN,
+	changeTable: F.MOVE_TABLE
 }, c8 = class {
 	options;
 	api;
@@ -7897,7 +7897,7 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 			since: Date.now(),
 			tries: 0,
 			nextTry: 0,
-			code: R.OK,
+			code: z.OK,
 			ping: 0
 		},
 		queues: [],
@@ -7934,7 +7934,7 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 		}
 	}
 	notice(e, t, n = {}) {
-		if (o8.has(e) || pg(e)) return;
+		if (o8.has(e) || fg(e)) return;
 		let r = this.state.notices.filter((n) => n.code !== e || n.about !== t);
 		this.show({ notices: [...r, {
 			id: ++this.noticed,
@@ -7951,9 +7951,9 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 		this.show({ roundResult: void 0 });
 	}
 	async guest(e) {
-		if (this.options.socket) return this.start({ name: e }), R.OK;
+		if (this.options.socket) return this.start({ name: e }), z.OK;
 		try {
-			return this.show({ player: await this.api.guest(e) }), this.start(), this.sharing?.announce("login"), R.OK;
+			return this.show({ player: await this.api.guest(e) }), this.start(), this.sharing?.announce("login"), z.OK;
 		} catch (e) {
 			let t = this.loginFailed(e);
 			return this.notice(t, "login"), t;
@@ -7963,10 +7963,10 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 		return this.show({ connection: {
 			...this.state.connection,
 			detail: Y(e)
-		} }), L(e) || R.UNAVAILABLE;
+		} }), R(e) || z.UNAVAILABLE;
 	}
 	async enter(e, t) {
-		if (this.options.socket) return e !== "login" && e !== "oidc" ? R.UNKNOWN_METHOD : (this.start(t), R.OK);
+		if (this.options.socket) return e !== "login" && e !== "oidc" ? z.UNKNOWN_METHOD : (this.start(t), z.OK);
 		let n, r;
 		this.entering = !0;
 		try {
@@ -7977,9 +7977,9 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 		} catch (e) {
 			return this.entering = !1, this.session?.stage === "ended" && this.start(), this.loginFailed(e);
 		}
-		this.entering = !1, n.id !== this.state.player?.id && this.out(R.OK), this.show({ player: n });
+		this.entering = !1, n.id !== this.state.player?.id && this.out(z.OK), this.show({ player: n });
 		let i = e === "login" || e === "oidc";
-		return this.sharing && r && i && !this.session ? this.sharing.giveWay(n.id) : this.start(), this.sharing?.announce("login"), R.OK;
+		return this.sharing && r && i && !this.session ? this.sharing.giveWay(n.id) : this.start(), this.sharing?.announce("login"), z.OK;
 	}
 	async mine(e, t) {
 		let n = await this.api.mine(e, t);
@@ -7989,13 +7989,13 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 		} }), n;
 	}
 	async resume() {
-		if (this.options.socket) return this.token ? (this.start(), R.OK) : this.out(R.OK);
+		if (this.options.socket) return this.token ? (this.start(), z.OK) : this.out(z.OK);
 		for (let e = 0; !this.closed; e++) try {
 			let e = this.options.known ?? this.api.resume();
-			return this.options.known = void 0, await this.continueAs(await e, !0), R.OK;
+			return this.options.known = void 0, await this.continueAs(await e, !0), z.OK;
 		} catch (t) {
-			let n = L(t);
-			if (fg(n)) return this.out(n === R.NOT_LOGGED_IN ? R.OK : n, n === R.LOGGED_OUT ? Y(t) : void 0);
+			let n = R(t);
+			if (dg(n)) return this.out(n === z.NOT_LOGGED_IN ? z.OK : n, n === z.LOGGED_OUT ? Y(t) : void 0);
 			let r = Math.min(500 * 2 ** e, 5e3) * (.5 + Math.random() / 2);
 			this.show({ connection: {
 				...this.state.connection,
@@ -8004,22 +8004,22 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 				nextTry: Date.now() + r
 			} }), await new Promise((e) => setTimeout(e, r));
 		}
-		return R.UNAVAILABLE;
+		return z.UNAVAILABLE;
 	}
 	async continueAs(e, t) {
-		this.sharing && this.state.player && this.state.player.id !== e.id && this.out(R.OK), this.show({ player: e }), this.sharing ? this.closed || await this.sharing.begin(e.id, t) : this.start();
+		this.sharing && this.state.player && this.state.player.id !== e.id && this.out(z.OK), this.show({ player: e }), this.sharing ? this.closed || await this.sharing.begin(e.id, t) : this.start();
 	}
 	async identify() {
 		try {
 			let e = await this.api.resume();
 			!this.session && !this.closed && await this.continueAs(e, !1);
 		} catch (e) {
-			let t = L(e);
-			fg(t) && this.sharing?.waits && this.out(t === R.NOT_LOGGED_IN ? R.OK : t, Y(e));
+			let t = R(e);
+			dg(t) && this.sharing?.waits && this.out(t === z.NOT_LOGGED_IN ? z.OK : t, Y(e));
 		}
 	}
 	out(e, t) {
-		return this.drop(), this.sharing?.loggedOut(), this.endMatch(R.NOT_LOGGED_IN), this.table = this.wish = void 0, this.show({
+		return this.drop(), this.sharing?.loggedOut(), this.endMatch(z.NOT_LOGGED_IN), this.table = this.wish = void 0, this.show({
 			connection: {
 				stage: "out",
 				since: Date.now(),
@@ -8044,22 +8044,22 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 			leftRoom: void 0,
 			missedResult: void 0,
 			lastEnded: void 0
-		}), e === R.OK ? R.TOKEN_INVALID : e;
+		}), e === z.OK ? z.TOKEN_INVALID : e;
 	}
 	drop() {
 		let { session: e } = this;
-		this.session = this.seat = this.sending = void 0, this.leaving?.finish(R.OUTCOME_UNKNOWN), e?.close();
+		this.session = this.seat = this.sending = void 0, this.leaving?.finish(z.OUTCOME_UNKNOWN), e?.close();
 	}
 	async logout() {
 		try {
-			this.options.socket ? await this.repeat("auth.logout", sm, {}, cm) : await this.api.logout();
+			this.options.socket ? await this.repeat("auth.logout", om, {}, sm) : await this.api.logout();
 		} catch (e) {
-			if (!fg(L(e))) {
-				let t = L(e) || R.UNAVAILABLE;
+			if (!dg(R(e))) {
+				let t = R(e) || z.UNAVAILABLE;
 				return this.notice(t, "login"), t;
 			}
 		}
-		return this.out(R.OK), this.sharing?.announce("login"), R.OK;
+		return this.out(z.OK), this.sharing?.announce("login"), z.OK;
 	}
 	takeOver() {
 		(this.session?.stage === "ended" || this.sharing?.waits) && this.start();
@@ -8089,12 +8089,12 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 			since: Date.now(),
 			tries: 0,
 			nextTry: 0,
-			code: R.SUPERSEDED,
+			code: z.SUPERSEDED,
 			ping: 0
 		} }), this.show({ standby: e });
 	}
 	get sessionless() {
-		return this.sharing?.waits ? R.SUPERSEDED : R.NOT_LOGGED_IN;
+		return this.sharing?.waits ? z.SUPERSEDED : z.NOT_LOGGED_IN;
 	}
 	now() {
 		this.session?.now();
@@ -8188,12 +8188,12 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 			return;
 		}
 		if (t.stage === "ended") {
-			let e = L(n.err);
-			if (fg(e)) {
+			let e = R(n.err);
+			if (dg(e)) {
 				this.out(e, Y(n.err));
 				return;
 			}
-			if (this.match?.settle(e || R.NOT_SENT), e === R.SUPERSEDED && this.sharing) return this.standBy(t, this.sharing);
+			if (this.match?.settle(e || z.NOT_SENT), e === z.SUPERSEDED && this.sharing) return this.standBy(t, this.sharing);
 		}
 		this.logins !== n.gen && (this.logins = n.gen, this.returning = !0, this.sharing?.took(n.player.id), this.show({ maintenance: void 0 }));
 		let i = this.sending;
@@ -8210,11 +8210,11 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 			since: t.since,
 			tries: t.failures,
 			nextTry: t.nextTry,
-			code: (e = t.stage === "ended" ? n.err : t.lastEnd) instanceof T1 ? e.bye.code : L(e),
+			code: (e = t.stage === "ended" ? n.err : t.lastEnd) instanceof T1 ? e.bye.code : R(e),
 			detail: Y(n.err),
 			ping: t.responsive ? Math.max(1, Math.round(t.ping)) : 0
 		} }), n.gen === 0) return;
-		this.match && r.table !== 0n && r.table !== this.match.bound && this.endMatch(R.AT_TABLE), n.online && r.table === 0n && !this.seat && !this.match && this.state.table && (this.table = void 0, this.show({ table: void 0 })), this.show({
+		this.match && r.table !== 0n && r.table !== this.match.bound && this.endMatch(z.AT_TABLE), n.online && r.table === 0n && !this.seat && !this.match && this.state.table && (this.table = void 0, this.show({ table: void 0 })), this.show({
 			player: n.player.id ? {
 				...this.state.player,
 				...n.player
@@ -8309,7 +8309,7 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 	}
 	openMatch(e, t) {
 		if (this.sharing?.waits) return this.sharing.demand().then(() => this.session ? this.openMatch(e, t) : this.sessionless);
-		if (!this.session) return Promise.resolve(R.NOT_LOGGED_IN);
+		if (!this.session) return Promise.resolve(z.NOT_LOGGED_IN);
 		if (this.match?.id === e && this.state.match === e) return this.match.opened;
 		let n = this.match;
 		!n && (this.table?.ended || this.table?.released) && this.leave();
@@ -8325,16 +8325,16 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 				i.settled && this.tableLost(n, this.table), this.endMatch(n), this.session && this.changed();
 			}
 		});
-		return this.match = i, n?.settle(R.NOT_SENT), n?.table !== void 0 && (i.table = 0n, this.leaving || this.detach()), this.show({ match: e }), i.search(), i.opened;
+		return this.match = i, n?.settle(z.NOT_SENT), n?.table !== void 0 && (i.table = 0n, this.leaving || this.detach()), this.show({ match: e }), i.search(), i.opened;
 	}
 	closeMatch() {
-		this.state.match !== void 0 && (this.endMatch(R.NOT_SENT), this.session && this.changed());
+		this.state.match !== void 0 && (this.endMatch(z.NOT_SENT), this.session && this.changed());
 	}
 	showMatch(e, t) {
 		e.table = typeof t == "bigint" ? t : 0n, this.stopLeaving(), this.detach(), typeof t != "bigint" && (this.update(this.games.shown(this.games.sitDown(e.id, t.seat), t, {
 			at: Date.now(),
 			late: !0
-		})), e.settle(R.OK)), this.session && this.changed();
+		})), e.settle(z.OK)), this.session && this.changed();
 	}
 	endMatch(e) {
 		let { match: t } = this;
@@ -8344,10 +8344,10 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 		e.table = 0n, n?.ended || n?.released ? this.update({
 			...n,
 			released: !0
-		}) : t === R.TABLE_GONE || t === R.NOT_SEATED ? e.search() : (e.settled && this.tableLost(t, n), this.endMatch(t || R.OUTCOME_UNKNOWN));
+		}) : t === z.TABLE_GONE || t === z.NOT_SEATED ? e.search() : (e.settled && this.tableLost(t, n), this.endMatch(t || z.OUTCOME_UNKNOWN));
 	}
 	tableLost(e, t) {
-		this.notice(e, "table"), !t?.ended && !t?.released && this.show({ lost: new I(e, "the table's events have stopped") });
+		this.notice(e, "table"), !t?.ended && !t?.released && this.show({ lost: new L(e, "the table's events have stopped") });
 	}
 	detach() {
 		let { seat: e, session: t } = this;
@@ -8357,7 +8357,7 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 		}), e && t?.do(() => e.detach());
 	}
 	stopLeaving() {
-		this.leaving?.finish(this.leaving.send ? R.OUTCOME_UNKNOWN : R.OK);
+		this.leaving?.finish(this.leaving.send ? z.OUTCOME_UNKNOWN : z.OK);
 	}
 	sit(e) {
 		let t = this.table;
@@ -8396,13 +8396,13 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 			try {
 				r = e.receive();
 			} catch (t) {
-				if (this.session.engine.err) return this.leaving?.finish(R.OUTCOME_UNKNOWN);
+				if (this.session.engine.err) return this.leaving?.finish(z.OUTCOME_UNKNOWN);
 				let { table: n, match: r } = this;
-				t instanceof I && t.cause instanceof ug && (this.undecodable = e.id), this.seat = this.table = this.sending = void 0, this.show({
+				t instanceof L && t.cause instanceof lg && (this.undecodable = e.id), this.seat = this.table = this.sending = void 0, this.show({
 					table: void 0,
 					sending: void 0,
 					missedResult: this.missedResult()
-				}), r?.table === e.id && !this.leaving ? this.matchLost(r, L(t), n) : !(t instanceof p1) && !this.leaving && this.tableLost(L(t), n), this.leaving?.finish(R.OK);
+				}), r?.table === e.id && !this.leaving ? this.matchLost(r, R(t), n) : !(t instanceof p1) && !this.leaving && this.tableLost(R(t), n), this.leaving?.finish(z.OK);
 				return;
 			}
 			if (!r) return;
@@ -8419,10 +8419,10 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 				}, this.table.unseated === "moved" && !this.leaving) return this.followMove(e.id);
 				r.number >= e.newest && this.update(this.table);
 			} catch (t) {
-				console.error("teahouse: the table does not make sense", t), ++this.nonsense < a8 ? e.startOver() : e.end(new I(R.BAD_FRAME, "the table does not make sense", { cause: t }));
+				console.error("teahouse: the table does not make sense", t), ++this.nonsense < a8 ? e.startOver() : e.end(new L(z.BAD_FRAME, "the table does not make sense", { cause: t }));
 				continue;
 			}
-			this.nonsense = 0, this.match?.table === e.id && this.state.table === this.table && this.match.settle(R.OK), this.mix(), this.table?.released && this.leaving?.send?.();
+			this.nonsense = 0, this.match?.table === e.id && this.state.table === this.table && this.match.settle(z.OK), this.mix(), this.table?.released && this.leaving?.send?.();
 		}
 	}
 	followMove(e) {
@@ -8440,15 +8440,15 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 			hand: t,
 			nonce: n
 		}).then(({ code: r }) => {
-			r === R.OK && this.table?.id === e.id && this.update(this.games.dealt(this.table, t, () => ({ nonce: n })));
+			r === z.OK && this.table?.id === e.id && this.update(this.games.dealt(this.table, t, () => ({ nonce: n })));
 		});
 	}
 	move(e) {
 		let { seat: t, session: n } = this;
-		return !t || !n ? Promise.resolve({ code: R.NOT_SEATED }) : new Promise((r) => {
+		return !t || !n ? Promise.resolve({ code: z.NOT_SEATED }) : new Promise((r) => {
 			n.do((n) => {
-				let i = t.move(y(Em, e), (e, t) => r({
-					code: t instanceof m1 ? R.NOT_SENT : p8(t),
+				let i = t.move(b(Tm, e), (e, t) => r({
+					code: t instanceof m1 ? z.NOT_SENT : p8(t),
 					detail: Y(t)
 				}));
 				return this.sending && !this.sending.request && !e.nonce && (this.sending.request = i), n;
@@ -8456,7 +8456,7 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 		});
 	}
 	async send(e, t) {
-		if (this.sending) return R.MOVE_IN_FLIGHT;
+		if (this.sending) return z.MOVE_IN_FLIGHT;
 		let { code: n } = await this.submit(e, t);
 		return this.notice(n, "move"), n;
 	}
@@ -8468,28 +8468,28 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 		} };
 		this.sending = n, this.show({ sending: n.about });
 		let r = this.table?.previous, i = await this.move(e);
-		return this.sending === n && (this.sending = void 0, this.show({ sending: void 0 }), i.code === R.OK && this.match && this.sharing?.announce("news"), i.code === R.OK && this.table?.restoredAt && this.update({
+		return this.sending === n && (this.sending = void 0, this.show({ sending: void 0 }), i.code === z.OK && this.match && this.sharing?.announce("news"), i.code === z.OK && this.table?.restoredAt && this.update({
 			...this.table,
 			restoredAt: void 0
-		}), i.code === R.OK && e.prompt && r && this.table?.previous === r && this.update({
+		}), i.code === z.OK && e.prompt && r && this.table?.previous === r && this.update({
 			...this.table,
 			previous: void 0
 		})), i;
 	}
 	async play(e) {
 		let t = JSON.stringify(e);
-		if (t === void 0) throw new I(R.MOVE_MALFORMED, "a move must be a JSON value");
+		if (t === void 0) throw new L(z.MOVE_MALFORMED, "a move must be a JSON value");
 		let n = this.table?.question;
-		if (!n) throw new I(R.PROMPT_GONE, "no prompt is open");
+		if (!n) throw new L(z.PROMPT_GONE, "no prompt is open");
 		let { code: r, detail: i } = await this.submit({
 			prompt: n.number,
 			move: new TextEncoder().encode(t)
 		}, {});
-		if (r !== R.OK) throw new I(r, i);
+		if (r !== z.OK) throw new L(r, i);
 	}
 	signal(e, t = !1) {
 		let n = JSON.stringify(e);
-		if (n === void 0) throw new I(R.BAD_REQUEST, "a signal must be a JSON value");
+		if (n === void 0) throw new L(z.BAD_REQUEST, "a signal must be a JSON value");
 		let { seat: r, session: i, table: a } = this;
 		return !r || !a || !i?.signal(r, {
 			value: new TextEncoder().encode(n),
@@ -8513,12 +8513,12 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 	async app(e, t, { idempotencyKey: n } = {}) {
 		this.sharing?.waits && await this.sharing.demand();
 		let { session: r } = this;
-		if (!r) throw new I(this.sessionless);
-		let i = b(cp, y(cp, {
+		if (!r) throw new L(this.sessionless);
+		let i = x(sp, b(sp, {
 			json: JSON.stringify(t),
 			idempotencyKey: n
 		})), a = await new Promise((t, n) => {
-			r.do((r) => r.call(`app.${e}`, 0n, i, lp, (e, r) => r && e === void 0 ? t(r.json) : n(new I(p8(e), Y(e), { cause: e }))));
+			r.do((r) => r.call(`app.${e}`, 0n, i, cp, (e, r) => r && e === void 0 ? t(r.json) : n(new L(p8(e), Y(e), { cause: e }))));
 		});
 		return JSON.parse(a || "null");
 	}
@@ -8527,14 +8527,14 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 		return t ? this.send({
 			prompt: t.number,
 			move: this.games.answered(e)
-		}, { answer: e }) : Promise.resolve(R.PROMPT_GONE);
+		}, { answer: e }) : Promise.resolve(z.PROMPT_GONE);
 	}
 	place(e) {
 		let t = this.table?.question;
 		return t ? this.send({
 			prompt: t.number,
 			move: this.games.placed(e)
-		}, {}) : Promise.resolve(R.PROMPT_GONE);
+		}, {}) : Promise.resolve(z.PROMPT_GONE);
 	}
 	async hint() {
 		let { id: e, question: t } = this.table ?? {};
@@ -8544,12 +8544,12 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 		} catch {}
 	}
 	autoPlay(e) {
-		return this.send({ autoPlay: e ? Th.AUTO_ON : Th.AUTO_OFF }, { autoPlay: e });
+		return this.send({ autoPlay: e ? wh.AUTO_ON : wh.AUTO_OFF }, { autoPlay: e });
 	}
 	async ready() {
-		if (!this.table) return R.NOT_SEATED;
+		if (!this.table) return z.NOT_SEATED;
 		let { code: e } = await this.move({ ready: this.table.hand + 1 });
-		return e === R.NOT_OFFERED ? R.OK : e;
+		return e === z.NOT_OFFERED ? z.OK : e;
 	}
 	async act(e, t) {
 		let { code: n, detail: r } = await this.move(e === "resign" ? { resign: !0 } : { action: s8[e] });
@@ -8558,8 +8558,8 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 	leave(e) {
 		let { seat: t, session: n, table: r } = this;
 		if (this.leaving) return this.leaving.done;
-		if (r?.match && r.released && !t && (r.ended && this.correspondence.dismiss(r.match).catch(() => void 0), this.closeMatch()), !t || !n || !r) return Promise.resolve(R.OK);
-		if (!this.games.mayLeave(r)) return this.notice(R.NOT_OVER, "table"), Promise.resolve(R.NOT_OVER);
+		if (r?.match && r.released && !t && (r.ended && this.correspondence.dismiss(r.match).catch(() => void 0), this.closeMatch()), !t || !n || !r) return Promise.resolve(z.OK);
+		if (!this.games.mayLeave(r)) return this.notice(z.NOT_OVER, "table"), Promise.resolve(z.NOT_OVER);
 		let i = this.depart(t, n, r, e);
 		return r.ended || i.send?.(), i.done;
 	}
@@ -8567,7 +8567,7 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 		let { seat: t, session: n, table: r } = this;
 		if (!t || !n || !r || this.games.mayLeave(r) || r.id === this.leaving?.id) return this.leave(e);
 		let i = this.depart(t, n, r, e), { code: a, detail: o } = await this.move({ resign: !0 });
-		return a !== R.OK && this.leaving === i && this.table && !this.table.ended ? (o && e?.(o), i.finish(a, !0), this.update(this.table), this.changed(), this.notice(a, "table")) : a === R.OK && this.table?.paused && setTimeout(() => i.send && i.finish(R.OK), Tb), i.done;
+		return a !== z.OK && this.leaving === i && this.table && !this.table.ended ? (o && e?.(o), i.finish(a, !0), this.update(this.table), this.changed(), this.notice(a, "table")) : a === z.OK && this.table?.paused && setTimeout(() => i.send && i.finish(z.OK), Tb), i.done;
 	}
 	depart(e, t, n, r) {
 		let i = n.match ? this.match : void 0, a, o = {
@@ -8600,7 +8600,7 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 	async poll() {
 		clearTimeout(this.polling);
 		try {
-			let { queues: e, correspondence: t } = this.session || this.options.socket ? await this.repeat("queue.list", _m, {}, vm) : C(vm, await this.api.queues());
+			let { queues: e, correspondence: t } = this.session || this.options.socket ? await this.repeat("queue.list", gm, {}, _m) : w(_m, await this.api.queues());
 			this.show({
 				queues: e,
 				correspondence: t
@@ -8617,16 +8617,16 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 		let n = this.sharing?.waits ? this.sharing.demand() : this.leaving?.done;
 		if (n) {
 			let e = this.cancels;
-			if (this.deferredJoins++, await n, this.deferredJoins--, e !== this.cancels) return R.NO_TICKET;
+			if (this.deferredJoins++, await n, this.deferredJoins--, e !== this.cancels) return z.NO_TICKET;
 		}
 		let { session: r } = this;
 		return r ? (this.wish = {
 			...e,
 			since: Date.now()
 		}, new Promise((n) => {
-			r.do((r) => r.queue.join(y(lm, e), (e, r) => {
+			r.do((r) => r.queue.join(b(cm, e), (e, r) => {
 				let i = p8(e, t);
-				i !== R.NO_TICKET && this.notice(i, "queue", i === R.POINTS_LOW ? {
+				i !== z.NO_TICKET && this.notice(i, "queue", i === z.POINTS_LOW ? {
 					floor: Number(r?.floor),
 					points: Number(r?.points)
 				} : {}), n(i);
@@ -8635,7 +8635,7 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 	}
 	cancel(e) {
 		let { session: t } = this, n = t?.engine.queue;
-		return this.cancels++, !t || !(n?.ticket || n?.joining) ? Promise.resolve(this.deferredJoins > 0 ? R.OK : R.NO_TICKET) : new Promise((n) => {
+		return this.cancels++, !t || !(n?.ticket || n?.joining) ? Promise.resolve(this.deferredJoins > 0 ? z.OK : z.NO_TICKET) : new Promise((n) => {
 			t.do((t) => t.queue.cancel(0n, (t) => {
 				let r = p8(t, e);
 				this.notice(r, "queue"), n(r);
@@ -8648,9 +8648,9 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 		return r ? new Promise((i) => {
 			r.do((r) => r.rooms.ask(e, t, (a) => {
 				let o = p8(a, n);
-				o === R.IN_ROOM && "code" in t && t.code === r.rooms.room?.code && (o = R.OK);
-				let s = o === R.NO_ROOM && e === "leave", c = t.play?.game || r.rooms.room?.play?.game;
-				o !== R.NO_TICKET && !s && this.notice(o, "room", o === R.RULES_INVALID ? {
+				o === z.IN_ROOM && "code" in t && t.code === r.rooms.room?.code && (o = z.OK);
+				let s = o === z.NO_ROOM && e === "leave", c = t.play?.game || r.rooms.room?.play?.game;
+				o !== z.NO_TICKET && !s && this.notice(o, "room", o === z.RULES_INVALID ? {
 					detail: Y(a),
 					game: c
 				} : {}), i(o);
@@ -8658,26 +8658,26 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 		}) : this.sessionless;
 	}
 	profile() {
-		return this.repeat("account.profile", mh, {}, hh);
+		return this.repeat("account.profile", ph, {}, mh);
 	}
 	async hands(e, t = 0n) {
-		return (await this.repeat("account.hands", gh, {
+		return (await this.repeat("account.hands", hh, {
 			limit: e,
 			before: t
-		}, _h)).hands;
+		}, gh)).hands;
 	}
 	board(e) {
-		return this.repeat("board.show", yh, e, bh);
+		return this.repeat("board.show", vh, e, yh);
 	}
 	async report(e, t) {
 		let { table: n } = this;
-		if (!n) return R.NOT_SEATED;
+		if (!n) return z.NOT_SEATED;
 		try {
-			return await this.repeat("table.report", th, {
+			return await this.repeat("table.report", eh, {
 				seat: e,
 				hand: n.hand,
 				text: t
-			}, nh, n.id), R.OK;
+			}, th, n.id), z.OK;
 		} catch (e) {
 			return p8(e);
 		}
@@ -8693,8 +8693,8 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 					l.do((o) => o.call(e, i, a, r, (e, r) => r && e === void 0 ? t(r) : n(e)));
 				});
 			} catch (t) {
-				let n = pg(L(t));
-				if (s ||= n && r_(e), this.replaced(l, o) || this.readsOverHTTP(e)) continue;
+				let n = fg(R(t));
+				if (s ||= n && n_(e), this.replaced(l, o) || this.readsOverHTTP(e)) continue;
 				if (!n || c >= i8) throw s ? l8(e, t, l) : t;
 			}
 		}
@@ -8716,14 +8716,14 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 				});
 			} catch (t) {
 				if (!(this.replaced(c, o) || this.readsOverHTTP(e))) throw s ? l8(e, t, c) : t;
-				s ||= pg(L(t)) && r_(e);
+				s ||= fg(R(t)) && n_(e);
 			}
 		}
 	}
 	sessionFor(e, t, n) {
 		let { session: r } = this, i = t !== void 0 && this.state.player?.id !== t;
-		if (n && (!r || i)) throw a_(e, new I(this.sessionless));
-		if (!r) throw new I(this.sessionless);
+		if (n && (!r || i)) throw i_(e, new L(this.sessionless));
+		if (!r) throw new L(this.sessionless);
 		return r;
 	}
 	readsOverHTTP(e) {
@@ -8733,14 +8733,14 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 		return this.session !== void 0 && this.session !== e && this.state.player?.id === t;
 	}
 	close() {
-		this.closed = !0, clearTimeout(this.polling), clearTimeout(this.moving), this.sharing?.close(), this.session?.close(), this.leaving?.finish(R.OUTCOME_UNKNOWN), this.match?.settle(R.NOT_SENT), this.session || this.show({ connection: {
+		this.closed = !0, clearTimeout(this.polling), clearTimeout(this.moving), this.sharing?.close(), this.session?.close(), this.leaving?.finish(z.OUTCOME_UNKNOWN), this.match?.settle(z.NOT_SENT), this.session || this.show({ connection: {
 			...this.state.connection,
 			stage: "ended"
 		} }), queueMicrotask(() => this.runs.clear());
 	}
 };
 function l8(e, t, n) {
-	return n.engine.err ? a_(e, t) : i_(e, t);
+	return n.engine.err ? i_(e, t) : r_(e, t);
 }
 async function u8(e, t) {
 	let n;
@@ -8752,17 +8752,17 @@ function d8() {
 }
 function f8(e, t) {
 	try {
-		return b(e, y(e, t));
+		return x(e, b(e, t));
 	} catch (e) {
-		throw new I(R.NOT_SENT, Y(e), { cause: e });
+		throw new L(z.NOT_SENT, Y(e), { cause: e });
 	}
 }
 function Y(e) {
-	return e instanceof I ? e.detail.replace(/^(\w+\.[\w.-]+|the login): /, "").replace(`${R[e.code]}: `, "") : e instanceof Error ? e.message : void 0;
+	return e instanceof L ? e.detail.replace(/^(\w+\.[\w.-]+|the login): /, "").replace(`${z[e.code]}: `, "") : e instanceof Error ? e.message : void 0;
 }
 function p8(e, t) {
 	let n = Y(e);
-	return n && t?.(n), e === void 0 ? R.OK : L(e) || R.OUTCOME_UNKNOWN;
+	return n && t?.(n), e === void 0 ? z.OK : R(e) || z.OUTCOME_UNKNOWN;
 }
 var m8 = 2e3;
 function h8(e, t = () => !0) {
@@ -8803,19 +8803,19 @@ function h8(e, t = () => !0) {
 		}
 	};
 }
-fu(), il(), T();
-var g8 = /*@__PURE__*/ w("Ch9wa2cvd2lyZS93aXJlcGIvaW52ZW50b3J5LnByb3RvEgt0ZWFob3VzZS52MSIgChBJbnZlbnRvcnlSZXF1ZXN0EgwKBGdhbWUYASABKAkiTQoWSW52ZW50b3J5Q2hhbmdlUmVxdWVzdBIMCgRnYW1lGAEgASgJEgwKBGpzb24YAiABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAMgASgJIh4KDkludmVudG9yeVJlcGx5EgwKBGpzb24YASABKAlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z"), _8 = /*@__PURE__*/ x(g8, 0), v8 = /*@__PURE__*/ x(g8, 1), y8 = /*@__PURE__*/ x(g8, 2), b8 = 40n, x8 = 24n, S8 = (e, t) => e >> t === 0n ? e : 0n;
-F();
-var C8 = { [R.NOT_SEATED]: "the player is not at a table" };
+du(), rl(), E();
+var g8 = /*@__PURE__*/ T("Ch9wa2cvd2lyZS93aXJlcGIvaW52ZW50b3J5LnByb3RvEgt0ZWFob3VzZS52MSIgChBJbnZlbnRvcnlSZXF1ZXN0EgwKBGdhbWUYASABKAkiTQoWSW52ZW50b3J5Q2hhbmdlUmVxdWVzdBIMCgRnYW1lGAEgASgJEgwKBGpzb24YAiABKAkSFwoPaWRlbXBvdGVuY3lfa2V5GAMgASgJIh4KDkludmVudG9yeVJlcGx5EgwKBGpzb24YASABKAlCIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z"), _8 = /*@__PURE__*/ S(g8, 0), v8 = /*@__PURE__*/ S(g8, 1), y8 = /*@__PURE__*/ S(g8, 2), b8 = 40n, x8 = 24n, S8 = (e, t) => e >> t === 0n ? e : 0n;
+I();
+var C8 = { [z.NOT_SEATED]: "the player is not at a table" };
 async function X(e, t, n = {}) {
 	let r, i = await t((e) => r = e);
-	if (i !== R.OK) throw new I(i, r ?? [`${e} was rejected`, n[i] ?? C8[i]].filter(Boolean).join(": "));
+	if (i !== z.OK) throw new L(i, r ?? [`${e} was rejected`, n[i] ?? C8[i]].filter(Boolean).join(": "));
 }
 async function Z(e, t) {
 	try {
 		return await t;
 	} catch (t) {
-		throw new I(t instanceof I ? t.code : R.OUTCOME_UNKNOWN, Y(t) || `${e} was rejected`, { cause: t });
+		throw new L(t instanceof L ? t.code : z.OUTCOME_UNKNOWN, Y(t) || `${e} was rejected`, { cause: t });
 	}
 }
 function Q(e, t) {
@@ -8827,10 +8827,10 @@ function Q(e, t) {
 		return n && r && n << b8 | r;
 	}(`${t}`);
 	if (n) return n;
-	if (!/^[1-9]\d*$/.test(`${t}`)) throw new I(R.NOT_SENT, `"${t}" is not a ${e} id`);
+	if (!/^[1-9]\d*$/.test(`${t}`)) throw new L(z.NOT_SENT, `"${t}" is not a ${e} id`);
 	return BigInt(t);
 }
-F();
+I();
 var w8 = (e) => `${e}`.padStart(6, "0"), T8 = [
 	"game",
 	"rules",
@@ -8849,9 +8849,9 @@ var w8 = (e) => `${e}`.padStart(6, "0"), T8 = [
 	"openSeats"
 ];
 function E8(e) {
-	if (typeof e?.game != "string") throw new I(R.NOT_SENT, "the room's settings need the name of a game");
+	if (typeof e?.game != "string") throw new L(z.NOT_SENT, "the room's settings need the name of a game");
 	let t = Object.keys(e).find((e) => !T8.includes(e));
-	if (t) throw new I(R.NOT_SENT, `"${t}" is not a room setting; they are ${T8.join(", ")}`);
+	if (t) throw new L(z.NOT_SENT, `"${t}" is not a room setting; they are ${T8.join(", ")}`);
 	let { rules: n, data: r, watchDelayS: i, ...a } = e;
 	return {
 		...a,
@@ -8864,7 +8864,7 @@ function ex(e, t) {
 	try {
 		return t === void 0 ? void 0 : new TextEncoder().encode(JSON.stringify(t));
 	} catch (t) {
-		throw new I(R.NOT_SENT, `${e} is not JSON: ${t}`, { cause: t });
+		throw new L(z.NOT_SENT, `${e} is not JSON: ${t}`, { cause: t });
 	}
 }
 function tx(e) {
@@ -8927,12 +8927,12 @@ function rx({ rooms: e, total: t, next: n }) {
 }
 function ix({ reason: e, code: t, host: n }) {
 	return {
-		reason: e === R.KICKED ? "kicked" : "away",
+		reason: e === z.KICKED ? "kicked" : "away",
 		...t > 0 && { code: w8(t) },
 		isHost: n
 	};
 }
-F();
+I();
 var ax = [
 	"players",
 	"names",
@@ -8941,12 +8941,12 @@ var ax = [
 	"queue",
 	"rated"
 ], ox = {
-	[m_.WAITING]: "waiting",
-	[m_.STARTED]: "started"
+	[p_.WAITING]: "waiting",
+	[p_.STARTED]: "started"
 }, sx = {
-	[vu.DECLINED]: "declined",
-	[vu.WITHDRAWN]: "withdrawn",
-	[vu.EXPIRED]: "expired"
+	[_u.DECLINED]: "declined",
+	[_u.WITHDRAWN]: "withdrawn",
+	[_u.EXPIRED]: "expired"
 };
 function cx({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnixMs: o, rematch: s, match: c, outcome: l, endedBy: u }) {
 	return {
@@ -8971,8 +8971,8 @@ function cx({ id: e, state: t, seats: n, play: r, rated: i, link: a, expiresUnix
 	};
 }
 var lx = {
-	[vu.RECEIVED]: "received",
-	[vu.ACCEPTED]: "accepted",
+	[_u.RECEIVED]: "received",
+	[_u.ACCEPTED]: "accepted",
 	...sx
 };
 function ux({ kind: e, id: t, by: n, title: r }) {
@@ -8986,7 +8986,7 @@ function ux({ kind: e, id: t, by: n, title: r }) {
 		title: r
 	};
 }
-F();
+I();
 function dx({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o }, s, c) {
 	let l = c?.seats.find((e) => e.player === n)?.seat;
 	return {
@@ -8998,14 +8998,14 @@ function dx({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: 
 		time: Number(o),
 		...s === "match" && { number: t },
 		...l !== void 0 && { seat: l },
-		...a && { emote: su[a]?.toLowerCase() }
+		...a && { emote: ou[a]?.toLowerCase() }
 	};
 }
 function fx(e, t, n, r) {
-	return Z(t, e.ask(t, uu, n, du, r));
+	return Z(t, e.ask(t, lu, n, uu, r));
 }
 function px(e) {
-	if (typeof e != "string" || e === "") throw new I(R.NOT_SENT, "a chat message must be a non-empty string");
+	if (typeof e != "string" || e === "") throw new L(z.NOT_SENT, "a chat message must be a non-empty string");
 }
 async function mx(e, t, n, r) {
 	return px(n), (await fx(e, t, {
@@ -9014,12 +9014,12 @@ async function mx(e, t, n, r) {
 	}, r)).line;
 }
 var hx = {
-	[Cc.FRIENDS]: "friend",
-	[Cc.ASKS]: "incoming"
+	[Sc.FRIENDS]: "friend",
+	[Sc.ASKS]: "incoming"
 }, gx = {
-	[Tc.ONLINE]: "online",
-	[Tc.WAITING]: "queued",
-	[Tc.PLAYING]: "playing"
+	[wc.ONLINE]: "online",
+	[wc.WAITING]: "queued",
+	[wc.PLAYING]: "playing"
 };
 function _x({ player: e, name: t, state: n, presence: r, table: i }) {
 	return hx[n] && {
@@ -9039,23 +9039,23 @@ function vx({ by: e, room: t }) {
 		code: `${t}`.padStart(6, "0")
 	};
 }
-t6(), F();
+t6(), I();
 var yx = {
-	[vf.RESIGNED]: "resigned",
-	[vf.TIMEOUT]: "timeout",
-	[vf.FINISHED]: "finished"
+	[_f.RESIGNED]: "resigned",
+	[_f.TIMEOUT]: "timeout",
+	[_f.FINISHED]: "finished"
 }, bx = {
-	[H.OPEN]: "open",
-	[H.PAUSED]: "paused",
-	[H.FINISHED]: "finished"
+	[x_.OPEN]: "open",
+	[x_.PAUSED]: "paused",
+	[x_.FINISHED]: "finished"
 }, xx = {
-	[M.STARTED]: "started",
-	[M.YOUR_TURN]: "turn",
-	[M.FINISHED]: "finished",
-	[M.UNQUEUED]: "unqueued"
+	[N.STARTED]: "started",
+	[N.YOUR_TURN]: "turn",
+	[N.FINISHED]: "finished",
+	[N.UNQUEUED]: "unqueued"
 }, Sx = (e) => Number(e) || void 0;
 function Cx(e) {
-	let { id: t, game: n, queue: r, seat: i, hand: a, hands: o } = e, { yourTurn: s, turn: c } = e.state === H.PAUSED ? {
+	let { id: t, game: n, queue: r, seat: i, hand: a, hands: o } = e, { yourTurn: s, turn: c } = e.state === x_.PAUSED ? {
 		yourTurn: !1,
 		turn: []
 	} : e;
@@ -9225,15 +9225,15 @@ function r5(e, t, n) {
 	}
 	return i;
 }
-t6(), u3(), lb(), F();
+t6(), u3(), lb(), I();
 var i5 = 1e3, a5 = [
-	R.OUTCOME_UNKNOWN,
-	R.NOT_SENT,
-	R.BUSY,
-	R.UNAVAILABLE,
-	R.TABLE_UNAVAILABLE,
-	R.TOO_OFTEN,
-	R.SHUTTING_DOWN
+	z.OUTCOME_UNKNOWN,
+	z.NOT_SENT,
+	z.BUSY,
+	z.UNAVAILABLE,
+	z.TABLE_UNAVAILABLE,
+	z.TOO_OFTEN,
+	z.SHUTTING_DOWN
 ], o5 = /* @__PURE__ */ new WeakMap(), s5 = class e {
 	id;
 	#e;
@@ -9298,7 +9298,7 @@ var i5 = 1e3, a5 = [
 		return this.#S(await mx(this.#e, "table.cheer", e, this.id));
 	}
 	close() {
-		this.#u || (this.#h(), this.#e.ask("table.unwatch", ah, {}, oh, this.id).catch(() => {}));
+		this.#u || (this.#h(), this.#e.ask("table.unwatch", ih, {}, ah, this.id).catch(() => {}));
 	}
 	#h() {
 		this.#u = !0, clearTimeout(this.#p);
@@ -9314,7 +9314,7 @@ var i5 = 1e3, a5 = [
 	}
 	async #_() {
 		[this.#d, this.#f] = [!0, !1];
-		let { watched: e, delayMs: t } = await Z(`watching table ${this.id}`, this.#e.ask("table.watch", rh, {}, ih, this.id)).finally(() => this.#d = !1);
+		let { watched: e, delayMs: t } = await Z(`watching table ${this.id}`, this.#e.ask("table.watch", nh, {}, rh, this.id)).finally(() => this.#d = !1);
 		if (!this.#u) {
 			this.#c = t, e && this.#y(e);
 			for (let e of this.#a.splice(0)) this.#y(e);
@@ -9334,7 +9334,7 @@ var i5 = 1e3, a5 = [
 		try {
 			t = this.#s ? r5(this.#s, e, Date.now()) : [n5(void 0, e, Date.now())];
 		} catch (e) {
-			let t = new I(R.BAD_FRAME, "the table's events cannot be decoded", { cause: e });
+			let t = new L(z.BAD_FRAME, "the table's events cannot be decoded", { cause: e });
 			if (!this.#l) throw t;
 			return this.close(), this.#w("error", [t]);
 		}
@@ -9383,7 +9383,7 @@ var i5 = 1e3, a5 = [
 		for (let { name: r, run: i } of n) r === e && queueMicrotask(() => i(...t));
 	}
 };
-bg(), F();
+yg(), I();
 var c5 = class {
 	core;
 	#e = /* @__PURE__ */ new Set();
@@ -9502,10 +9502,10 @@ var c5 = class {
 		};
 	}
 	async queues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", _m, {}, vm))).queues.map(l5);
+		return (await Z("listing the queues", this.core.ask("queue.list", gm, {}, _m))).queues.map(l5);
 	}
 	async matchQueues() {
-		return (await Z("listing the queues", this.core.ask("queue.list", _m, {}, vm))).correspondence.map(l5);
+		return (await Z("listing the queues", this.core.ask("queue.list", gm, {}, _m))).correspondence.map(l5);
 	}
 	async matches() {
 		return this.#i = !0, wx(await Z("listing the matches", this.core.matches()));
@@ -9523,9 +9523,9 @@ var c5 = class {
 	async sendChallenge(e) {
 		return cx(await Z("sending the challenge", this.core.sendChallenge(function(e) {
 			let t = Object.keys(e).find((e) => !ax.includes(e));
-			if (t) throw new I(R.NOT_SENT, `"${t}" is not part of a challenge, which has ${ax.join(", ")}`);
+			if (t) throw new L(z.NOT_SENT, `"${t}" is not part of a challenge, which has ${ax.join(", ")}`);
 			let { players: n, names: r, linkSeats: i, settings: a, queue: o, rated: s } = e;
-			if (!a == !o) throw new I(R.NOT_SENT, "a challenge needs either settings or a queue");
+			if (!a == !o) throw new L(z.NOT_SENT, "a challenge needs either settings or a queue");
 			let c = typeof o == "string" ? {
 				queue: o,
 				watchDelayS: void 0
@@ -9571,7 +9571,7 @@ var c5 = class {
 	}
 	async openMatch(e) {
 		let t = Q("match", e);
-		if (this.table?.match !== t && (this.table?.ended || this.table?.released) && this.leave().catch(() => void 0), await X(`opening match ${t}`, (e) => this.core.openMatch(t, e)), this.table?.match !== t) throw new I(R.NOT_SENT, `match ${t} was closed while it was loading`);
+		if (this.table?.match !== t && (this.table?.ended || this.table?.released) && this.leave().catch(() => void 0), await X(`opening match ${t}`, (e) => this.core.openMatch(t, e)), this.table?.match !== t) throw new L(z.NOT_SENT, `match ${t} was closed while it was loading`);
 		return this.table;
 	}
 	closeMatch() {
@@ -9582,18 +9582,18 @@ var c5 = class {
 	}
 	async join(e) {
 		let t = typeof e == "string" ? { queue: e } : e, n = { canceled: !1 }, r = async () => {
-			if (await this.#d(), n.canceled) throw new I(R.NO_TICKET, `joining the queue "${t.queue}" was canceled`);
+			if (await this.#d(), n.canceled) throw new L(z.NO_TICKET, `joining the queue "${t.queue}" was canceled`);
 			await X(`joining the queue "${t.queue}"`, (e) => this.core.join(t, e));
 		};
 		this.#l.add(n);
 		try {
 			await r();
 		} catch (e) {
-			if (!(e instanceof I && e.code === R.AT_TABLE)) throw e;
+			if (!(e instanceof L && e.code === z.AT_TABLE)) throw e;
 			this.closeMatch();
 			let n = (await this.queues()).find(({ name: e }) => e === t.queue)?.modes, i = t.mode ? n?.find(({ name: e }) => e === t.mode) : n?.[0], a = await this.#u();
 			if (!a || a.ended || a.released) await r();
-			else if (a.game !== i?.game) throw new I(R.AT_TABLE, `the player is at a table of ${a.game}; finish that round or resign first`);
+			else if (a.game !== i?.game) throw new L(z.AT_TABLE, `the player is at a table of ${a.game}; finish that round or resign first`);
 		} finally {
 			this.#l.delete(n);
 		}
@@ -9618,14 +9618,14 @@ var c5 = class {
 		for (let e of this.#l) e.canceled = !0;
 		return X("cancel", async (t) => {
 			let n = await this.core.cancel(t);
-			return e && n === R.NO_TICKET ? R.OK : n;
+			return e && n === z.NO_TICKET ? z.OK : n;
 		});
 	}
 	async move(e) {
 		try {
 			return await this.core.play(e), !0;
 		} catch (e) {
-			if (e instanceof I && e.code === R.PROMPT_GONE) return !1;
+			if (e instanceof L && e.code === z.PROMPT_GONE) return !1;
 			throw e;
 		}
 	}
@@ -9636,7 +9636,7 @@ var c5 = class {
 		return this.core.clearSignals();
 	}
 	setAutoPlay(e) {
-		return X("setAutoPlay", () => this.core.autoPlay(e), { [R.NOT_OFFERED]: "this seat has no auto-play now, and a correspondence match never has" });
+		return X("setAutoPlay", () => this.core.autoPlay(e), { [z.NOT_OFFERED]: "this seat has no auto-play now, and a correspondence match never has" });
 	}
 	async resign() {
 		this.table && !this.table.ended && (this.#n = this.table.id), this.#t = this.table?.id ?? this.#t;
@@ -9683,11 +9683,11 @@ var c5 = class {
 		return this.#h("publishRoom", (t) => this.core.room("publish", { listed: e }, t));
 	}
 	async listRooms(e = {}) {
-		return rx(await Z("listing the rooms", this.core.ask("room.list", pl, e, ml)));
+		return rx(await Z("listing the rooms", this.core.ask("room.list", fl, e, pl)));
 	}
 	async joinRoom(e) {
 		let t = typeof e == "object" && !!e?.host, n = t ? e.code : e;
-		if (!/^\d{1,6}$/.test(`${n}`.trim())) throw new I(R.NOT_SENT, "a room code has six digits");
+		if (!/^\d{1,6}$/.test(`${n}`.trim())) throw new L(z.NOT_SENT, "a room code has six digits");
 		return this.#h("joinRoom", (e) => this.core.room("enter", {
 			code: Number(n),
 			listed: t
@@ -9695,11 +9695,11 @@ var c5 = class {
 	}
 	async rematch() {
 		let e = this.table?.id ?? this.#t;
-		if (this.table && !this.table.ended && !this.table.released) throw new I(R.NOT_OVER, "the round is still running");
-		if (!this.room && e === 0n) throw new I(R.NOT_SENT, "the player has not been at a table yet");
+		if (this.table && !this.table.ended && !this.table.released) throw new L(z.NOT_OVER, "the round is still running");
+		if (!this.room && e === 0n) throw new L(z.NOT_SENT, "the player has not been at a table yet");
 		return this.#h("rematch", async (t) => {
-			let n = !!this.room, r = e === 0n ? R.OK : await this.core.room("rematch", { table: e }, t);
-			return n ? R.OK : r;
+			let n = !!this.room, r = e === 0n ? z.OK : await this.core.room("rematch", { table: e }, t);
+			return n ? z.OK : r;
 		});
 	}
 	takeSeat() {
@@ -9709,13 +9709,13 @@ var c5 = class {
 		return this.#i ||= !!e?.correspondence, E8(e);
 	}
 	#m() {
-		if (this.core.state.room?.play?.correspondence && !this.#i) throw new I(R.NOT_SENT, "the room starts a correspondence match: first listen for \"match\" events or call matches()");
+		if (this.core.state.room?.play?.correspondence && !this.#i) throw new L(z.NOT_SENT, "the room starts a correspondence match: first listen for \"match\" events or call matches()");
 		return this.#i;
 	}
 	async #h(e, t) {
 		await X(e, t), await this.#d();
 		let { room: n } = this;
-		if (!n) throw new I(R.NO_ROOM, "the player was removed from the room");
+		if (!n) throw new L(z.NO_ROOM, "the player was removed from the room");
 		return n;
 	}
 	changeRoom(e) {
@@ -9752,7 +9752,7 @@ var c5 = class {
 		return (await fx(this.core, `${e}.talk`, {}, t?.id)).lines.map((n) => dx(n, e, t));
 	}
 	#g(e) {
-		if (e === "table" && !this.table) throw new I(R.NOT_SEATED, "the player is at no table");
+		if (e === "table" && !this.table) throw new L(z.NOT_SEATED, "the player is at no table");
 		return e === "table" ? this.table : void 0;
 	}
 	async friends() {
@@ -9763,7 +9763,7 @@ var c5 = class {
 		await Z("addFriend", this.core.ask("friend.ask", s2, { player: Q("player", e) }, c2));
 	}
 	async addFriendByName(e) {
-		if (typeof e != "string" || e === "") throw new I(R.NOT_SENT, "an account's name must be a non-empty string");
+		if (typeof e != "string" || e === "") throw new L(z.NOT_SENT, "an account's name must be a non-empty string");
 		await Z("addFriendByName", this.core.ask("friend.ask", s2, { name: e }, c2));
 	}
 	async removeFriend(e) {
@@ -9774,7 +9774,7 @@ var c5 = class {
 			player: Q("player", e),
 			room: this.core.state.room?.code
 		};
-		if (!t.room) throw new I(R.NO_ROOM, "the player is in no room");
+		if (!t.room) throw new L(z.NO_ROOM, "the player is in no room");
 		return (await Z("inviteFriend", this.core.ask("friend.invite", d2, t, f2))).there;
 	}
 	block(e) {
@@ -9919,7 +9919,7 @@ var m5 = ({ standby: e }) => e && {
 	},
 	turn: ({ table: e }) => e?.paused ? [] : [e?.turn, e?.turn],
 	table: ({ table: e }) => [e, e],
-	draw: ({ table: e }) => e && _g(e) ? [`${e.id}/${e.drawOffer[0]}`, e.drawOffer] : [],
+	draw: ({ table: e }) => e && gg(e) ? [`${e.id}/${e.drawOffer[0]}`, e.drawOffer] : [],
 	end: ({ table: e }) => e?.ended || e?.released ? [e.id, t5(e)] : [],
 	lost: ({ lost: e }) => e ? [e, e] : [],
 	room: (e) => [e.room, nx(e)],
@@ -9934,21 +9934,21 @@ var m5 = ({ standby: e }) => e && {
 	standby: (e) => e.standby ? [`${e.standby.reason}/${e.standby.turns}`, m5(e)] : [],
 	connection: ({ connection: e }) => [e.stage, e]
 };
-F();
+I();
 var y5 = 3e4, b5 = 6e4;
 async function x5(e, t, n, r) {
 	let i = new AbortController(), a, o;
 	try {
 		await new Promise((s, c) => {
-			let l = (e) => c(new I(R.UNAVAILABLE, r(e)));
+			let l = (e) => c(new L(z.UNAVAILABLE, r(e)));
 			a = setTimeout(() => {
 				let { player: t, connection: { stage: r } } = e.state;
 				n === void 0 && (t !== void 0 || r === "greeting" || r === "resuming") ? a = setTimeout(() => l(9e4), b5) : l(n ?? y5);
 			}, n ?? y5), S5(e, t, i.signal).then((t) => {
-				if (t !== R.OK) return c(new I(t, e.state.connection.detail ?? "the login failed"));
+				if (t !== z.OK) return c(new L(t, e.state.connection.detail ?? "the login failed"));
 				o = e.subscribe(({ connection: { stage: e, code: t, detail: n }, standby: r }) => {
 					if (e === "online" || r) return s();
-					(e === "out" || e === "ended") && c(new I(t, n || "the login failed"));
+					(e === "out" || e === "ended") && c(new L(t, n || "the login failed"));
 				});
 			}, c);
 		});
@@ -9959,11 +9959,11 @@ async function x5(e, t, n, r) {
 async function S5(e, t, n) {
 	for (let r = 0; !n.aborted; r++) {
 		let i = await C5(e, t, n);
-		if (i !== R.UNAVAILABLE && i !== R.SERVER_FULL) return i;
+		if (i !== z.UNAVAILABLE && i !== z.SERVER_FULL) return i;
 		let a = Math.min(500 * 2 ** r, 5e3) * (.5 + Math.random() / 2);
 		await new Promise((e) => setTimeout(e, a));
 	}
-	return R.UNAVAILABLE;
+	return z.UNAVAILABLE;
 }
 async function C5(e, { cookie: t, name: n, token: r, idToken: i, password: a }, o) {
 	if (r && !t) return e.resume();
@@ -9974,142 +9974,142 @@ async function C5(e, { cookie: t, name: n, token: r, idToken: i, password: a }, 
 	});
 	if (!t) return e.guest(n);
 	let s = await e.resume();
-	return fg(s) && !o.aborted ? e.guest(n) : s;
+	return dg(s) && !o.aborted ? e.guest(n) : s;
 }
-bc(), T();
-var w5 = /*@__PURE__*/ w("Chxwa2cvd2lyZS93aXJlcGIvbGFkZGVyLnByb3RvEgt0ZWFob3VzZS52MSIPCg1MYWRkZXJSZXF1ZXN0Ii8KC0xhZGRlclJlcGx5EiAKBXJ1bmdzGAEgAygLMhEudGVhaG91c2UudjEuUnVuZyJPCgRSdW5nEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg0KBWRlYWxzGAMgASgEEgwKBG1lYW4YBCABKAMSDAoEc3VyZRgFIAEoAyIvChFMYWRkZXJQbGF5UmVxdWVzdBIMCgR0dXJuGAEgASgEEgwKBG1vdmUYAiABKAwiegoPTGFkZGVyUGxheVJlcGx5EgwKBHR1cm4YASABKAQSDAoEZ2FtZRgCIAEoCRINCgVydWxlcxgDIAEoDBIMCgR2aWV3GAQgASgMEg4KBnByb21wdBgFIAEoDBIeCgNvd24YBiABKAsyES50ZWFob3VzZS52MS5SdW5nQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), T5 = /*@__PURE__*/ x(w5, 0), E5 = /*@__PURE__*/ x(w5, 1), e7 = /*@__PURE__*/ x(w5, 2), t7 = /*@__PURE__*/ x(w5, 3), n7 = /*@__PURE__*/ x(w5, 4);
-T(), Sf();
-var $ = /*@__PURE__*/ w("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS52MSJsCg1FdmVudHNSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEZnJvbRgDIAEoDRITCgZkZWx0YXMYBCABKA1IAIgBARIQCghvd25fc2VhdBgFIAEoCEIJCgdfZGVsdGFzImkKC0V2ZW50c1JlcGx5EiMKBGhhbmQYASABKAsyFS50ZWFob3VzZS52MS5IYW5kSW5mbxINCgV0b3RhbBgCIAEoDRImCgZldmVudHMYAyADKAsyFi50ZWFob3VzZS52MS5IYW5kRXZlbnQirAEKCEhhbmRJbmZvEg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SIwoGb3BlbmVkGAMgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEg4KBmRlYWxlchgEIAEoDRIOCgZzY29yZXMYBSADKAMSDgoGdG90YWxzGAYgAygDEg8KB3N1bW1hcnkYByABKAwSDAoEc2VhdBgIIAEoDRIPCgdwYXJ0aWFsGAkgASgIIn8KCUhhbmRFdmVudBINCgVhdF9tcxgBIAEoDRIMCgRzdGVwGAIgASgNEiQKBHRvbGQYAyADKAsyFi50ZWFob3VzZS52MS5TZWF0c1RvbGQSLwoJYXV0b19wbGF5GAQgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkIkYKCVNlYXRzVG9sZBINCgVzZWF0cxgBIAMoDRIMCgRnYW1lGAIgASgMEhIKBWRlbHRhGAMgASgMSACIAQFCCAoGX2RlbHRhIisKDFNoYXJlUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNIkcKClNoYXJlUmVwbHkSDAoEbGluaxgBIAEoCRIOCgZoaWRkZW4YAiABKAgSDAoEZnVsbBgDIAEoCBINCgVlbmRlZBgEIAEoCCIOCgxMaW5rc1JlcXVlc3QiPgoKTGlua3NSZXBseRIgCgVsaW5rcxgBIAMoCzIRLnRlYWhvdXNlLnYxLkxpbmsSDgoGaGlkZGVuGAIgASgIIkIKBExpbmsSDAoEbGluaxgBIAEoCRINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEg8KB3RpbWVfbXMYBCABKAMiHgoOVW5zaGFyZVJlcXVlc3QSDAoEbGluaxgBIAEoCSIOCgxVbnNoYXJlUmVwbHkiSwoNU2hhcmVkUmVxdWVzdBIMCgRsaW5rGAEgASgJEgwKBGZyb20YAiABKA0SEwoGZGVsdGFzGAMgASgNSACIAQFCCQoHX2RlbHRhcyIdCgtIaWRlUmVxdWVzdBIOCgZoaWRkZW4YASABKAgiCwoJSGlkZVJlcGx5IjsKDkFuYWx5c2VSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDSJdCgxBbmFseXNlUmVwbHkSEAoIYWNjdXJhY3kYASABKA0SDwoHY2hvaWNlcxgCIAEoDRIqCgpqdWRnZW1lbnRzGAMgAygLMhYudGVhaG91c2UudjEuSnVkZ2VtZW50IjYKCUp1ZGdlbWVudBIMCgRzdGVwGAEgASgNEg0KBXdvcnN0GAIgASgNEgwKBGdhbWUYAyABKAwiVgoMQWdhaW5SZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDRIMCgRzdGVwGAQgASgNEg0KBW1vdmVzGAUgAygMIm8KCkFnYWluUmVwbHkSDAoEdmlldxgBIAEoDBIOCgZldmVudHMYAiADKAwSDgoGcHJvbXB0GAMgASgMEgwKBGhpbnQYBCABKAwSJQoFZW5kZWQYBSABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQiHQoNVXBsb2FkUmVxdWVzdBIMCgRmaWxlGAEgASgMIioKC1VwbG9hZFJlcGx5Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA1CIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [j]), r7 = /*@__PURE__*/ x($, 0), i7 = /*@__PURE__*/ x($, 1), a7 = /*@__PURE__*/ x($, 2), o7 = /*@__PURE__*/ x($, 3), s7 = /*@__PURE__*/ x($, 4), c7 = /*@__PURE__*/ x($, 5), l7 = /*@__PURE__*/ x($, 6), u7 = /*@__PURE__*/ x($, 7), d7 = /*@__PURE__*/ x($, 8), f7 = /*@__PURE__*/ x($, 9), p7 = /*@__PURE__*/ x($, 10), m7 = /*@__PURE__*/ x($, 11), h7 = /*@__PURE__*/ x($, 12), g7 = /*@__PURE__*/ x($, 13), _7 = /*@__PURE__*/ x($, 14), v7 = /*@__PURE__*/ x($, 15), y7 = /*@__PURE__*/ x($, 16), b7 = /*@__PURE__*/ x($, 17), x7 = /*@__PURE__*/ x($, 18), S7 = /*@__PURE__*/ x($, 19), C7 = /*@__PURE__*/ x($, 20), w7 = /*@__PURE__*/ x($, 21), T7 = /* @__PURE__ */ t({
+yc(), E();
+var w5 = /*@__PURE__*/ T("Chxwa2cvd2lyZS93aXJlcGIvbGFkZGVyLnByb3RvEgt0ZWFob3VzZS52MSIPCg1MYWRkZXJSZXF1ZXN0Ii8KC0xhZGRlclJlcGx5EiAKBXJ1bmdzGAEgAygLMhEudGVhaG91c2UudjEuUnVuZyJPCgRSdW5nEg4KBnBsYXllchgBIAEoBBIMCgRuYW1lGAIgASgJEg0KBWRlYWxzGAMgASgEEgwKBG1lYW4YBCABKAMSDAoEc3VyZRgFIAEoAyIvChFMYWRkZXJQbGF5UmVxdWVzdBIMCgR0dXJuGAEgASgEEgwKBG1vdmUYAiABKAwiegoPTGFkZGVyUGxheVJlcGx5EgwKBHR1cm4YASABKAQSDAoEZ2FtZRgCIAEoCRINCgVydWxlcxgDIAEoDBIMCgR2aWV3GAQgASgMEg4KBnByb21wdBgFIAEoDBIeCgNvd24YBiABKAsyES50ZWFob3VzZS52MS5SdW5nQiFaH3RlYWhvdXNlL3BrZy93aXJlL3dpcmVwYjt3aXJlcGJiBnByb3RvMw"), T5 = /*@__PURE__*/ S(w5, 0), E5 = /*@__PURE__*/ S(w5, 1), e7 = /*@__PURE__*/ S(w5, 2), t7 = /*@__PURE__*/ S(w5, 3), n7 = /*@__PURE__*/ S(w5, 4);
+E(), xf();
+var $ = /*@__PURE__*/ T("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS52MSJsCg1FdmVudHNSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEZnJvbRgDIAEoDRITCgZkZWx0YXMYBCABKA1IAIgBARIQCghvd25fc2VhdBgFIAEoCEIJCgdfZGVsdGFzImkKC0V2ZW50c1JlcGx5EiMKBGhhbmQYASABKAsyFS50ZWFob3VzZS52MS5IYW5kSW5mbxINCgV0b3RhbBgCIAEoDRImCgZldmVudHMYAyADKAsyFi50ZWFob3VzZS52MS5IYW5kRXZlbnQirAEKCEhhbmRJbmZvEg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SIwoGb3BlbmVkGAMgASgLMhMudGVhaG91c2UudjEuT3BlbmVkEg4KBmRlYWxlchgEIAEoDRIOCgZzY29yZXMYBSADKAMSDgoGdG90YWxzGAYgAygDEg8KB3N1bW1hcnkYByABKAwSDAoEc2VhdBgIIAEoDRIPCgdwYXJ0aWFsGAkgASgIIn8KCUhhbmRFdmVudBINCgVhdF9tcxgBIAEoDRIMCgRzdGVwGAIgASgNEiQKBHRvbGQYAyADKAsyFi50ZWFob3VzZS52MS5TZWF0c1RvbGQSLwoJYXV0b19wbGF5GAQgASgLMhwudGVhaG91c2UudjEuQXV0b1BsYXlDaGFuZ2VkIkYKCVNlYXRzVG9sZBINCgVzZWF0cxgBIAMoDRIMCgRnYW1lGAIgASgMEhIKBWRlbHRhGAMgASgMSACIAQFCCAoGX2RlbHRhIisKDFNoYXJlUmVxdWVzdBINCgV0YWJsZRgBIAEoBBIMCgRoYW5kGAIgASgNIkcKClNoYXJlUmVwbHkSDAoEbGluaxgBIAEoCRIOCgZoaWRkZW4YAiABKAgSDAoEZnVsbBgDIAEoCBINCgVlbmRlZBgEIAEoCCIOCgxMaW5rc1JlcXVlc3QiPgoKTGlua3NSZXBseRIgCgVsaW5rcxgBIAMoCzIRLnRlYWhvdXNlLnYxLkxpbmsSDgoGaGlkZGVuGAIgASgIIkIKBExpbmsSDAoEbGluaxgBIAEoCRINCgV0YWJsZRgCIAEoBBIMCgRoYW5kGAMgASgNEg8KB3RpbWVfbXMYBCABKAMiHgoOVW5zaGFyZVJlcXVlc3QSDAoEbGluaxgBIAEoCSIOCgxVbnNoYXJlUmVwbHkiSwoNU2hhcmVkUmVxdWVzdBIMCgRsaW5rGAEgASgJEgwKBGZyb20YAiABKA0SEwoGZGVsdGFzGAMgASgNSACIAQFCCQoHX2RlbHRhcyIdCgtIaWRlUmVxdWVzdBIOCgZoaWRkZW4YASABKAgiCwoJSGlkZVJlcGx5IjsKDkFuYWx5c2VSZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDSJdCgxBbmFseXNlUmVwbHkSEAoIYWNjdXJhY3kYASABKA0SDwoHY2hvaWNlcxgCIAEoDRIqCgpqdWRnZW1lbnRzGAMgAygLMhYudGVhaG91c2UudjEuSnVkZ2VtZW50IjYKCUp1ZGdlbWVudBIMCgRzdGVwGAEgASgNEg0KBXdvcnN0GAIgASgNEgwKBGdhbWUYAyABKAwiVgoMQWdhaW5SZXF1ZXN0Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA0SDAoEc2VhdBgDIAEoDRIMCgRzdGVwGAQgASgNEg0KBW1vdmVzGAUgAygMIm8KCkFnYWluUmVwbHkSDAoEdmlldxgBIAEoDBIOCgZldmVudHMYAiADKAwSDgoGcHJvbXB0GAMgASgMEgwKBGhpbnQYBCABKAwSJQoFZW5kZWQYBSABKAsyFi50ZWFob3VzZS52MS5IYW5kRW5kZWQiHQoNVXBsb2FkUmVxdWVzdBIMCgRmaWxlGAEgASgMIioKC1VwbG9hZFJlcGx5Eg0KBXRhYmxlGAEgASgEEgwKBGhhbmQYAiABKA1CIVofdGVhaG91c2UvcGtnL3dpcmUvd2lyZXBiO3dpcmVwYmIGcHJvdG8z", [M]), r7 = /*@__PURE__*/ S($, 0), i7 = /*@__PURE__*/ S($, 1), a7 = /*@__PURE__*/ S($, 2), o7 = /*@__PURE__*/ S($, 3), s7 = /*@__PURE__*/ S($, 4), c7 = /*@__PURE__*/ S($, 5), l7 = /*@__PURE__*/ S($, 6), u7 = /*@__PURE__*/ S($, 7), d7 = /*@__PURE__*/ S($, 8), f7 = /*@__PURE__*/ S($, 9), p7 = /*@__PURE__*/ S($, 10), m7 = /*@__PURE__*/ S($, 11), h7 = /*@__PURE__*/ S($, 12), g7 = /*@__PURE__*/ S($, 13), _7 = /*@__PURE__*/ S($, 14), v7 = /*@__PURE__*/ S($, 15), y7 = /*@__PURE__*/ S($, 16), b7 = /*@__PURE__*/ S($, 17), x7 = /*@__PURE__*/ S($, 18), S7 = /*@__PURE__*/ S($, 19), C7 = /*@__PURE__*/ S($, 20), w7 = /*@__PURE__*/ S($, 21), T7 = /* @__PURE__ */ t({
 	AgainReplySchema: () => S7,
 	AgainRequestSchema: () => x7,
 	AnalyseReplySchema: () => y7,
 	AnalyseRequestSchema: () => v7,
-	App: () => tg,
-	AppReplySchema: () => lp,
-	AppRequestSchema: () => cp,
-	ArchiveEntrySchema: () => og,
-	ArchiveEntry_Kind: () => sg,
-	ArchiveEntry_KindSchema: () => cg,
+	App: () => eg,
+	AppReplySchema: () => cp,
+	AppRequestSchema: () => sp,
+	ArchiveEntrySchema: () => ag,
+	ArchiveEntry_Kind: () => og,
+	ArchiveEntry_KindSchema: () => sg,
 	AskFriendReplySchema: () => c2,
 	AskFriendRequestSchema: () => s2,
-	AttachReplySchema: () => Cm,
-	AttachRequestSchema: () => Sm,
-	AuthOptionsReplySchema: () => sp,
-	AuthOptionsRequestSchema: () => op,
-	AuthorizeReplySchema: () => np,
-	AuthorizeRequestSchema: () => tp,
-	AutoPlay: () => Th,
-	AutoPlayChangedSchema: () => nf,
-	AutoPlayChanged_Reason: () => rf,
-	AutoPlayChanged_ReasonSchema: () => af,
-	AutoPlaySchema: () => Eh,
-	BindingReplySchema: () => gm,
-	BindingRequestSchema: () => hm,
+	AttachReplySchema: () => Sm,
+	AttachRequestSchema: () => xm,
+	AuthOptionsReplySchema: () => op,
+	AuthOptionsRequestSchema: () => ap,
+	AuthorizeReplySchema: () => tp,
+	AuthorizeRequestSchema: () => ep,
+	AutoPlay: () => wh,
+	AutoPlayChangedSchema: () => tf,
+	AutoPlayChanged_Reason: () => nf,
+	AutoPlayChanged_ReasonSchema: () => rf,
+	AutoPlaySchema: () => Th,
+	BindingReplySchema: () => hm,
+	BindingRequestSchema: () => mm,
 	BlockReplySchema: () => e2,
 	BlockRequestSchema: () => Ey,
 	BlockedReplySchema: () => n2,
 	BlockedRequestSchema: () => t2,
-	Board: () => eg,
-	BoardLineSchema: () => xh,
-	BoardReplySchema: () => bh,
-	BoardRequestSchema: () => yh,
-	BotSchema: () => nm,
-	BotsReplySchema: () => tm,
-	BotsRequestSchema: () => em,
-	ByeSchema: () => nc,
-	BystanderSchema: () => md,
-	CallSchema: () => _s,
-	CancelReplySchema: () => fm,
-	CancelRequestSchema: () => dm,
-	ChallengeChangedSchema: () => _u,
-	ChallengeChanged_Kind: () => vu,
-	ChallengeChanged_KindSchema: () => yu,
-	ChallengeReplySchema: () => b_,
-	ChallengeRequestSchema: () => y_,
-	ChallengeSchema: () => p_,
-	ChallengeSeatSchema: () => g_,
-	ChallengeSendRequestSchema: () => __,
-	Challenge_State: () => m_,
-	Challenge_StateSchema: () => h_,
-	ChatLineSchema: () => ou,
-	ChatLine_Emote: () => su,
-	ChatLine_EmoteSchema: () => cu,
-	ClosedSchema: () => vd,
-	Code: () => R,
-	CodeSchema: () => ac,
-	CodesReplySchema: () => Sp,
-	CodesRequestSchema: () => xp,
-	CommittedSchema: () => wd,
-	DailyEventSchema: () => yc,
-	DailyFieldSchema: () => gc,
-	DailyPlayReplySchema: () => vc,
-	DailyPlayRequestSchema: () => _c,
-	DailyReplySchema: () => mc,
-	DailyRequestSchema: () => pc,
-	DailyResultSchema: () => hc,
-	DelayedSchema: () => Td,
-	DeleteReplySchema: () => Ep,
-	DeleteRequestSchema: () => Tp,
-	DetachReplySchema: () => Tm,
-	DetachRequestSchema: () => wm,
-	DetachedSchema: () => sd,
-	DeviceSchema: () => gp,
-	DrawOfferSchema: () => gd,
-	DropBotReplySchema: () => om,
-	DropBotRequestSchema: () => am,
+	Board: () => Eh,
+	BoardLineSchema: () => bh,
+	BoardReplySchema: () => yh,
+	BoardRequestSchema: () => vh,
+	BotSchema: () => tm,
+	BotsReplySchema: () => em,
+	BotsRequestSchema: () => Ep,
+	ByeSchema: () => tc,
+	BystanderSchema: () => pd,
+	CallSchema: () => gs,
+	CancelReplySchema: () => dm,
+	CancelRequestSchema: () => um,
+	ChallengeChangedSchema: () => gu,
+	ChallengeChanged_Kind: () => _u,
+	ChallengeChanged_KindSchema: () => vu,
+	ChallengeReplySchema: () => y_,
+	ChallengeRequestSchema: () => v_,
+	ChallengeSchema: () => f_,
+	ChallengeSeatSchema: () => h_,
+	ChallengeSendRequestSchema: () => g_,
+	Challenge_State: () => p_,
+	Challenge_StateSchema: () => m_,
+	ChatLineSchema: () => au,
+	ChatLine_Emote: () => ou,
+	ChatLine_EmoteSchema: () => su,
+	ClosedSchema: () => _d,
+	Code: () => z,
+	CodeSchema: () => ic,
+	CodesReplySchema: () => xp,
+	CodesRequestSchema: () => bp,
+	CommittedSchema: () => Cd,
+	DailyEventSchema: () => vc,
+	DailyFieldSchema: () => hc,
+	DailyPlayReplySchema: () => _c,
+	DailyPlayRequestSchema: () => gc,
+	DailyReplySchema: () => pc,
+	DailyRequestSchema: () => fc,
+	DailyResultSchema: () => mc,
+	DelayedSchema: () => wd,
+	DeleteReplySchema: () => Tp,
+	DeleteRequestSchema: () => wp,
+	DetachReplySchema: () => wm,
+	DetachRequestSchema: () => Cm,
+	DetachedSchema: () => od,
+	DeviceSchema: () => hp,
+	DrawOfferSchema: () => hd,
+	DropBotReplySchema: () => am,
+	DropBotRequestSchema: () => im,
 	DropFriendReplySchema: () => u2,
 	DropFriendRequestSchema: () => l2,
-	EndDelayedSchema: () => Ed,
-	Ending: () => bf,
-	EndingSchema: () => xf,
+	EndDelayedSchema: () => Td,
+	Ending: () => yf,
+	EndingSchema: () => bf,
 	EnterChatReplySchema: () => fy,
 	EnterChatRequestSchema: () => dy,
-	EnvelopeSchema: () => fs,
+	EnvelopeSchema: () => ds,
 	EventsReplySchema: () => i7,
 	EventsRequestSchema: () => r7,
-	ExchangeReplySchema: () => ip,
-	ExchangeRequestSchema: () => rp,
-	FinishedHandSchema: () => hf,
-	FormingSchema: () => xm,
-	FriendSchema: () => Sc,
-	Friend_Presence: () => Tc,
-	Friend_PresenceSchema: () => Ec,
-	Friend_State: () => Cc,
-	Friend_StateSchema: () => wc,
+	ExchangeReplySchema: () => rp,
+	ExchangeRequestSchema: () => np,
+	FinishedHandSchema: () => mf,
+	FormingSchema: () => bm,
+	FriendSchema: () => xc,
+	Friend_Presence: () => wc,
+	Friend_PresenceSchema: () => Tc,
+	Friend_State: () => Sc,
+	Friend_StateSchema: () => Cc,
 	FriendsReplySchema: () => o2,
 	FriendsRequestSchema: () => a2,
-	GameInventorySchema: () => dh,
-	GoingAwaySchema: () => tc,
-	GuestRequestSchema: () => Cf,
-	HandArchiveSchema: () => ig,
-	HandEndedSchema: () => of,
+	GameInventorySchema: () => uh,
+	GoingAwaySchema: () => ec,
+	GuestRequestSchema: () => Sf,
+	HandArchiveSchema: () => rg,
+	HandEndedSchema: () => af,
 	HandEventSchema: () => o7,
 	HandInfoSchema: () => a7,
-	HandLineSchema: () => vh,
-	HandReplySchema: () => Ch,
-	HandRequestSchema: () => Sh,
-	HandSettledSchema: () => sf,
-	HandStartedSchema: () => ef,
-	HandsReplySchema: () => _h,
-	HandsRequestSchema: () => gh,
-	HelloSchema: () => ps,
+	HandLineSchema: () => _h,
+	HandReplySchema: () => Sh,
+	HandRequestSchema: () => xh,
+	HandSettledSchema: () => of,
+	HandStartedSchema: () => Ed,
+	HandsReplySchema: () => gh,
+	HandsRequestSchema: () => hh,
+	HelloSchema: () => fs,
 	HideReplySchema: () => _7,
 	HideRequestSchema: () => g7,
 	HintsReplySchema: () => yb,
 	HintsRequestSchema: () => vb,
-	HttpLoginSchema: () => pp,
-	HttpOidcSchema: () => ep,
-	HttpRegisterSchema: () => fp,
-	HttpResumeSchema: () => dp,
-	HttpSchema: () => ic,
+	HttpLoginSchema: () => fp,
+	HttpOidcSchema: () => Ef,
+	HttpRegisterSchema: () => dp,
+	HttpResumeSchema: () => up,
+	HttpSchema: () => rc,
 	InventoryChangeRequestSchema: () => v8,
 	InventoryReplySchema: () => y8,
 	InventoryRequestSchema: () => _8,
 	InviteReplySchema: () => f2,
 	InviteRequestSchema: () => d2,
-	InvitedSchema: () => el,
-	JoinReplySchema: () => um,
-	JoinRequestSchema: () => lm,
+	InvitedSchema: () => Ec,
+	JoinReplySchema: () => lm,
+	JoinRequestSchema: () => cm,
 	JudgementSchema: () => b7,
 	LadderPlayReplySchema: () => n7,
 	LadderPlayRequestSchema: () => t7,
@@ -10117,211 +10117,211 @@ var $ = /*@__PURE__*/ w("Chxwa2cvd2lyZS93aXJlcGIvcmVwbGF5LnByb3RvEgt0ZWFob3VzZS5
 	LadderRequestSchema: () => T5,
 	LeaveChatReplySchema: () => my,
 	LeaveChatRequestSchema: () => py,
-	LeaveReplySchema: () => ch,
-	LeaveRequestSchema: () => sh,
-	LimitSchema: () => ud,
+	LeaveReplySchema: () => sh,
+	LeaveRequestSchema: () => oh,
+	LimitSchema: () => ld,
 	LinesReplySchema: () => vy,
 	LinesRequestSchema: () => _y,
 	LinkSchema: () => f7,
 	LinksReplySchema: () => d7,
 	LinksRequestSchema: () => u7,
-	ListReplySchema: () => vm,
-	ListRequestSchema: () => _m,
-	ListedRoomSchema: () => hl,
-	LoginReplySchema: () => up,
-	LoginRequestSchema: () => Tf,
-	LogoutReplySchema: () => cm,
-	LogoutRequestSchema: () => sm,
-	MaintenanceSchema: () => Eu,
-	MakeBotReplySchema: () => im,
-	MakeBotRequestSchema: () => rm,
+	ListReplySchema: () => _m,
+	ListRequestSchema: () => gm,
+	ListedRoomSchema: () => ml,
+	LoginReplySchema: () => lp,
+	LoginRequestSchema: () => wf,
+	LogoutReplySchema: () => sm,
+	LogoutRequestSchema: () => om,
+	MaintenanceSchema: () => Tu,
+	MakeBotReplySchema: () => rm,
+	MakeBotRequestSchema: () => nm,
 	MatchCancelReplySchema: () => n1,
 	MatchCancelRequestSchema: () => t1,
-	MatchChangedSchema: () => mu,
-	MatchChanged_Kind: () => M,
-	MatchChanged_KindSchema: () => hu,
+	MatchChangedSchema: () => pu,
+	MatchChanged_Kind: () => N,
+	MatchChanged_KindSchema: () => mu,
 	MatchJoinReplySchema: () => e1,
 	MatchJoinRequestSchema: () => E_,
 	MatchListReplySchema: () => T_,
 	MatchListRequestSchema: () => w_,
-	MatchNewsSchema: () => gu,
-	MatchRematchRequestSchema: () => v_,
+	MatchNewsSchema: () => hu,
+	MatchRematchRequestSchema: () => __,
 	MatchResultReplySchema: () => i1,
 	MatchResultRequestSchema: () => r1,
-	MatchSchema: () => x_,
+	MatchSchema: () => b_,
 	MatchSeenReplySchema: () => o1,
 	MatchSeenRequestSchema: () => a1,
 	MatchTalkRequestSchema: () => s1,
 	MatchTicketSchema: () => C_,
-	Match_State: () => H,
+	Match_State: () => x_,
 	Match_StateSchema: () => S_,
-	MatchedSchema: () => ad,
+	MatchedSchema: () => id,
 	Matches: () => c1,
-	MissedSchema: () => Tu,
-	ModeInfoSchema: () => bm,
-	ModeRatingSchema: () => fh,
+	MissedSchema: () => wu,
+	ModeInfoSchema: () => ym,
+	ModeRatingSchema: () => dh,
 	ModeRecordSchema: () => h2,
-	ModeratedSchema: () => rl,
-	MoveReplySchema: () => eh,
-	MoveRequestSchema: () => Em,
-	MovingSchema: () => nd,
+	ModeratedSchema: () => nl,
+	MoveReplySchema: () => Em,
+	MoveRequestSchema: () => Tm,
+	MovingSchema: () => td,
 	NewsReplySchema: () => v2,
 	NewsRequestSchema: () => _2,
-	NewsSchema: () => tl,
-	NoticeSchema: () => pu,
-	OidcProviderSchema: () => ap,
-	OidcRequestSchema: () => Ef,
-	OpenPromptSchema: () => gf,
-	OpenedSchema: () => ld,
-	Out: () => vf,
-	OutSchema: () => yf,
-	PasswordReplySchema: () => bp,
-	PasswordRequestSchema: () => yp,
-	PausedSchema: () => yd,
+	NewsSchema: () => el,
+	NoticeSchema: () => fu,
+	OidcProviderSchema: () => ip,
+	OidcRequestSchema: () => Tf,
+	OpenPromptSchema: () => hf,
+	OpenedSchema: () => cd,
+	Out: () => _f,
+	OutSchema: () => vf,
+	PasswordReplySchema: () => yp,
+	PasswordRequestSchema: () => vp,
+	PausedSchema: () => vd,
 	PersonReplySchema: () => m2,
 	PersonRequestSchema: () => p2,
-	PersonSchema: () => xc,
-	PingSchema: () => hs,
-	PlainHandSchema: () => ag,
-	PongSchema: () => gs,
-	PreviousHandSchema: () => _f,
-	ProfileReplySchema: () => hh,
-	ProfileRequestSchema: () => mh,
-	ProgressSchema: () => id,
-	ProlongedSchema: () => Cd,
-	PromptSchema: () => tf,
-	ProviderLoginSchema: () => ph,
+	PersonSchema: () => bc,
+	PingSchema: () => ms,
+	PlainHandSchema: () => ig,
+	PongSchema: () => hs,
+	PreviousHandSchema: () => gf,
+	ProfileReplySchema: () => mh,
+	ProfileRequestSchema: () => ph,
+	ProgressSchema: () => rd,
+	ProlongedSchema: () => Sd,
+	PromptSchema: () => ef,
+	ProviderLoginSchema: () => fh,
 	PublicHandSchema: () => g2,
-	PushSchema: () => ys,
-	Push_Coding: () => Ss,
-	Push_CodingSchema: () => Cs,
-	Push_Kind: () => bs,
-	Push_KindSchema: () => xs,
-	QueueInfoSchema: () => ym,
-	RatingChangeSchema: () => uf,
+	PushSchema: () => vs,
+	Push_Coding: () => xs,
+	Push_CodingSchema: () => Ss,
+	Push_Kind: () => ys,
+	Push_KindSchema: () => bs,
+	QueueInfoSchema: () => vm,
+	RatingChangeSchema: () => lf,
 	ReadTalkReplySchema: () => Ty,
 	ReadTalkRequestSchema: () => wy,
-	ReadySchema: () => _d,
-	RecordsReplySchema: () => uh,
-	RecordsRequestSchema: () => lh,
-	ReleasedSchema: () => ff,
-	RematchDeclinedSchema: () => Su,
-	RematchOfferedSchema: () => xu,
-	RemovedSchema: () => nl,
-	RenameReplySchema: () => vp,
-	RenameRequestSchema: () => _p,
-	RenewedSchema: () => ed,
-	ReplySchema: () => vs,
+	ReadySchema: () => gd,
+	RecordsReplySchema: () => lh,
+	RecordsRequestSchema: () => ch,
+	ReleasedSchema: () => df,
+	RematchDeclinedSchema: () => xu,
+	RematchOfferedSchema: () => bu,
+	RemovedSchema: () => tl,
+	RenameReplySchema: () => _p,
+	RenameRequestSchema: () => gp,
+	RenewedSchema: () => Eu,
+	ReplySchema: () => _s,
 	ReportLineReplySchema: () => i2,
 	ReportLineRequestSchema: () => r2,
-	ReportReplySchema: () => nh,
-	ReportRequestSchema: () => th,
-	ResignedSchema: () => bd,
-	ResumeRequestSchema: () => wf,
-	RevealedSchema: () => df,
-	RoomChangeRequestSchema: () => bl,
-	RoomCreateRequestSchema: () => ul,
-	RoomDeclineReplySchema: () => El,
-	RoomDeclineRequestSchema: () => Tl,
-	RoomEnterRequestSchema: () => dl,
-	RoomInvitationReplySchema: () => _l,
-	RoomInvitationRequestSchema: () => gl,
-	RoomKickRequestSchema: () => Sl,
-	RoomLeaveRequestSchema: () => vl,
-	RoomLeftSchema: () => ol,
-	RoomListReplySchema: () => ml,
-	RoomListRequestSchema: () => pl,
-	RoomMemberSchema: () => sl,
-	RoomPlaySchema: () => cl,
-	RoomPublishRequestSchema: () => fl,
-	RoomReadyRequestSchema: () => yl,
-	RoomRematchRequestSchema: () => wl,
-	RoomReplySchema: () => ll,
-	RoomSchema: () => al,
-	RoomSeatRequestSchema: () => xl,
-	RoomShowRequestSchema: () => tu,
-	RoomSitRequestSchema: () => eu,
-	RoomStartRequestSchema: () => Cl,
-	RoundEndedSchema: () => cf,
-	RoundResultSchema: () => bu,
+	ReportReplySchema: () => th,
+	ReportRequestSchema: () => eh,
+	ResignedSchema: () => yd,
+	ResumeRequestSchema: () => Cf,
+	RevealedSchema: () => uf,
+	RoomChangeRequestSchema: () => yl,
+	RoomCreateRequestSchema: () => ll,
+	RoomDeclineReplySchema: () => Tl,
+	RoomDeclineRequestSchema: () => wl,
+	RoomEnterRequestSchema: () => ul,
+	RoomInvitationReplySchema: () => gl,
+	RoomInvitationRequestSchema: () => hl,
+	RoomKickRequestSchema: () => xl,
+	RoomLeaveRequestSchema: () => _l,
+	RoomLeftSchema: () => al,
+	RoomListReplySchema: () => pl,
+	RoomListRequestSchema: () => fl,
+	RoomMemberSchema: () => ol,
+	RoomPlaySchema: () => sl,
+	RoomPublishRequestSchema: () => dl,
+	RoomReadyRequestSchema: () => vl,
+	RoomRematchRequestSchema: () => Cl,
+	RoomReplySchema: () => cl,
+	RoomSchema: () => il,
+	RoomSeatRequestSchema: () => bl,
+	RoomShowRequestSchema: () => eu,
+	RoomSitRequestSchema: () => El,
+	RoomStartRequestSchema: () => Sl,
+	RoundEndedSchema: () => sf,
+	RoundResultSchema: () => yu,
 	RungSchema: () => e7,
 	SaidReplySchema: () => by,
 	SaidRequestSchema: () => yy,
-	SaidSchema: () => lu,
+	SaidSchema: () => cu,
 	SayReplySchema: () => gy,
 	SayRequestSchema: () => hy,
-	Scope: () => cc,
-	ScopeSchema: () => lc,
-	ScreenReplySchema: () => iu,
-	ScreenRequestSchema: () => ru,
-	ScreenSchema: () => nu,
-	SeatChangedSchema: () => fd,
-	SeatClockSchema: () => Sd,
-	SeatInfoSchema: () => dd,
-	SeatResultSchema: () => lf,
-	SeatStatusSchema: () => hd,
-	SeatingSchema: () => pd,
+	Scope: () => sc,
+	ScopeSchema: () => cc,
+	ScreenReplySchema: () => ru,
+	ScreenRequestSchema: () => nu,
+	ScreenSchema: () => tu,
+	SeatChangedSchema: () => dd,
+	SeatClockSchema: () => xd,
+	SeatInfoSchema: () => ud,
+	SeatResultSchema: () => cf,
+	SeatStatusSchema: () => md,
+	SeatingSchema: () => fd,
 	SeatsToldSchema: () => s7,
-	SettingsReplySchema: () => hp,
-	SettingsRequestSchema: () => mp,
+	SettingsReplySchema: () => mp,
+	SettingsRequestSchema: () => pp,
 	ShareReplySchema: () => l7,
 	ShareRequestSchema: () => c7,
 	SharedRequestSchema: () => h7,
-	SignOutReplySchema: () => wp,
-	SignOutRequestSchema: () => Cp,
-	SignalSchema: () => ws,
-	SignalsDroppedSchema: () => Ts,
-	SignalsDropped_Reason: () => Es,
-	SignalsDropped_ReasonSchema: () => ec,
-	TableAction: () => P,
-	TableActionSchema: () => wh,
-	TableEventSchema: () => cd,
-	TableViewSchema: () => mf,
-	TalkReplySchema: () => du,
-	TalkRequestSchema: () => uu,
+	SignOutReplySchema: () => Cp,
+	SignOutRequestSchema: () => Sp,
+	SignalSchema: () => Cs,
+	SignalsDroppedSchema: () => ws,
+	SignalsDropped_Reason: () => Ts,
+	SignalsDropped_ReasonSchema: () => Es,
+	TableAction: () => F,
+	TableActionSchema: () => Ch,
+	TableEventSchema: () => sd,
+	TableViewSchema: () => pf,
+	TalkReplySchema: () => uu,
+	TalkRequestSchema: () => lu,
 	TalkSchema: () => Cy,
 	TalksReplySchema: () => Sy,
 	TalksRequestSchema: () => xy,
-	TermsSchema: () => rc,
-	TileField: () => uc,
-	TileFieldSchema: () => dc,
-	TurnSchema: () => xd,
-	UnplayableSchema: () => rd,
-	UnqueuedSchema: () => od,
-	UnseatedSchema: () => pf,
+	TermsSchema: () => nc,
+	TileField: () => lc,
+	TileFieldSchema: () => uc,
+	TurnSchema: () => bd,
+	UnplayableSchema: () => nd,
+	UnqueuedSchema: () => ad,
+	UnseatedSchema: () => ff,
 	UnshareReplySchema: () => m7,
 	UnshareRequestSchema: () => p7,
-	UnwatchReplySchema: () => oh,
-	UnwatchRequestSchema: () => ah,
+	UnwatchReplySchema: () => ah,
+	UnwatchRequestSchema: () => ih,
 	UploadReplySchema: () => w7,
 	UploadRequestSchema: () => C7,
-	WaitingSchema: () => td,
-	WatchReplySchema: () => ih,
-	WatchRequestSchema: () => rh,
-	WatchedItemSchema: () => wu,
-	WatchedSchema: () => Cu,
-	WelcomeSchema: () => ms,
-	Where: () => oc,
-	WhereSchema: () => sc,
-	WithdrawReplySchema: () => mm,
-	WithdrawRequestSchema: () => pm,
-	file_pkg_wire_wirepb_archive: () => rg,
-	file_pkg_wire_wirepb_challenge: () => B,
-	file_pkg_wire_wirepb_chat: () => A,
-	file_pkg_wire_wirepb_correspondence: () => V,
-	file_pkg_wire_wirepb_daily: () => D,
-	file_pkg_wire_wirepb_envelope: () => E,
+	WaitingSchema: () => ed,
+	WatchReplySchema: () => rh,
+	WatchRequestSchema: () => nh,
+	WatchedItemSchema: () => Cu,
+	WatchedSchema: () => Su,
+	WelcomeSchema: () => ps,
+	Where: () => ac,
+	WhereSchema: () => oc,
+	WithdrawReplySchema: () => pm,
+	WithdrawRequestSchema: () => fm,
+	file_pkg_wire_wirepb_archive: () => ng,
+	file_pkg_wire_wirepb_challenge: () => V,
+	file_pkg_wire_wirepb_chat: () => j,
+	file_pkg_wire_wirepb_correspondence: () => H,
+	file_pkg_wire_wirepb_daily: () => O,
+	file_pkg_wire_wirepb_envelope: () => D,
 	file_pkg_wire_wirepb_hints: () => _b,
 	file_pkg_wire_wirepb_inventory: () => g8,
 	file_pkg_wire_wirepb_ladder: () => w5,
-	file_pkg_wire_wirepb_methods: () => N,
-	file_pkg_wire_wirepb_people: () => O,
+	file_pkg_wire_wirepb_methods: () => P,
+	file_pkg_wire_wirepb_people: () => k,
 	file_pkg_wire_wirepb_replay: () => $,
-	file_pkg_wire_wirepb_room: () => k,
+	file_pkg_wire_wirepb_room: () => A,
 	file_pkg_wire_wirepb_social: () => W,
-	file_pkg_wire_wirepb_table: () => j
+	file_pkg_wire_wirepb_table: () => M
 });
-bb(), F(), bg(), F(), i();
+bb(), I(), yg(), I(), i();
 async function E7(e, t = {}) {
 	if (!/^(http|ws)s?:\/\//.test(e)) throw TypeError(`"${e}" is not a gateway URL such as http://127.0.0.1:7700`);
 	e = new URL(e.replace(/^ws/, "http")).origin;
@@ -10351,4 +10351,4 @@ async function E7(e, t = {}) {
 	}
 	return new c5(ne);
 }
-export { R as Code, c5 as GameClient, I as Refused, E7 as connect, r as mayAbort, _g as mayAcceptDraw, vg as mayLeave, n as mayOfferDraw, Eb as openClient, T7 as protocol, xg as timeLeft, s4 as webSocket };
+export { z as Code, c5 as GameClient, L as Refused, E7 as connect, r as mayAbort, gg as mayAcceptDraw, _g as mayLeave, n as mayOfferDraw, Eb as openClient, T7 as protocol, bg as timeLeft, s4 as webSocket };

@@ -18,7 +18,7 @@ export declare class Signals {
     private readonly listeners;
     private kept;
     private bytes;
-    /** `announce` runs before listeners are called. */
+    /** `announce` runs before listeners get a message from the gateway. */
     constructor(announce: () => void);
     /** Adds a listener, and first passes it the kept signals so far. */
     listen(run: (news: SignalNews) => void): () => void;
@@ -26,7 +26,7 @@ export declare class Signals {
     dropped({ reason, count }: SignalsDropped): void;
     keep(seat: number, text: string): void;
     forget(seat: number): void;
-    /** Voids the kept signals of all seats, because another hand or table is shown. */
+    /** Voids the kept signals of all seats, because another hand or table is shown. Listeners learn it before they see that. */
     end(): void;
     private tell;
 }
