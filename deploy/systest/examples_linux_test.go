@@ -58,6 +58,7 @@ func TestExamples(t *testing.T) {
 		}
 		t.Run("decks", func(t *testing.T) { testDecks(t, p) })
 		t.Run("flag", func(t *testing.T) { testFlag(t, p) })
+		t.Run("night chat", func(t *testing.T) { testNightChat(t, p) })
 		t.Run("villager", func(t *testing.T) { testVillager(t, p) })
 	})
 	t.Run("failover", func(t *testing.T) { testExamplesFailover(t, cfg) })
@@ -212,6 +213,37 @@ func testFlag(t *testing.T, p *venue) {
 	if r["ending"] != "timeout" || score(late) >= score(1-late) || strings.ContainsAny(fmt.Sprint(r["view"]), "XO") {
 		t.Errorf("after seat %d has run out of time: %v", late, r)
 	}
+}
+
+// testNightChat expects only the wolves to hear each other at night, and nobody to hear a villager.
+func testNightChat(t *testing.T, p *venue) {
+	all, ids := p.guests(t, 6)
+	opened, err := p.shop.OpenTable(p.ctx, operator.TableOrder{
+		Key: "night chat", Game: "werewolf", Players: ids, AutoPlay: new(false), Rules: []byte(`{"night": 600}`),
+		SeatData: rawJSON(`"wolf"`, `"wolf"`, "null", "null", "null", "null"),
+	})
+	must(t, err)
+	tables, _ := p.sit(t, all...)
+	p.until(t, tables[0], isPrompt)
+	talk := func(seat int, text string) *wirepb.TalkReply {
+		reply := new(wirepb.TalkReply)
+		must(t, all[seat].Call(p.ctx, "table.talk", tables[seat].ID(), &wirepb.TalkRequest{Text: text}, reply))
+		return reply
+	}
+	if wolf, villager := talk(0, "take seat 2").Line, talk(2, "help").Line; wolf.Unheard || !villager.Unheard {
+		t.Errorf("the wolf gets %v, and the villager %v", wolf, villager)
+	}
+	for seat, want := range []string{"take seat 2", "take seat 2", "help", ""} {
+		got := ""
+		for _, line := range talk(seat, "").Lines {
+			got += line.Text
+		}
+		if got != want {
+			t.Errorf("seat %d reads %q, want %q", seat, got, want)
+		}
+	}
+	must(t, p.shop.CancelTable(p.ctx, opened.Table, ""))
+	p.leave(t, tables)
 }
 
 // testVillager expects seat 0 to receive the same events whichever of the seats 1 to 3 is the wolf, and however often it

@@ -34,7 +34,9 @@ type anteView struct {
 }
 
 // anteGame is a zero-sum game in which each seat moves once, and all pay a chip to a random one. A seat without chips has finished.
-func anteGame() game.Game {
+func anteGame() game.Game { return typed.New(anteRules()) }
+
+func anteRules() typed.Game[ante, string, anteView] {
 	next := func(s *ante) {
 		s.Turn, s.Left = (s.Turn+1)%len(s.Cards), s.Left-1
 		if s.Left == 0 {
@@ -44,7 +46,7 @@ func anteGame() game.Game {
 			}
 		}
 	}
-	return typed.New(typed.Game[ante, string, anteView]{
+	return typed.Game[ante, string, anteView]{
 		Name: "ante", MinSeats: 2, MaxSeats: 5, Scoring: game.ZeroSum, OpenSeats: true,
 		Setup: func(t typed.Table) ante {
 			s := ante{Scores: make([]int64, t.Seats), Turn: t.Dealer, Left: t.Seats, Winner: t.Rand.IntN(t.Seats)}
@@ -71,7 +73,7 @@ func anteGame() game.Game {
 		Result:   func(s *ante) ([]int64, bool) { return s.Scores, s.Left == 0 },
 		Carry:    func(_ typed.Table, s *ante) any { return s.Dealt + 1 },
 		Finished: func(s *ante, seat int) bool { return s.Stacks[seat]+s.Scores[seat] <= 0 },
-	})
+	}
 }
 
 // guest is a player's client.
@@ -109,7 +111,11 @@ func newLounge(t *testing.T, open *linkpb.OpenSeats, players ...uint64) *lounge 
 }
 
 func newLoungeWith(t *testing.T, open *linkpb.OpenSeats, edit func(*tablepb.Create), players ...uint64) *lounge {
-	l := &lounge{T: t, g: anteGame(), now: 1000, guests: make(map[uint64]*guest), dealt: make(map[uint32][]game.PlayerID)}
+	return newLoungeOf(t, anteGame(), open, edit, players...)
+}
+
+func newLoungeOf(t *testing.T, g game.Game, open *linkpb.OpenSeats, edit func(*tablepb.Create), players ...uint64) *lounge {
+	l := &lounge{T: t, g: g, now: 1000, guests: make(map[uint64]*guest), dealt: make(map[uint32][]game.PlayerID)}
 	spec := &linkpb.CreateTable{Table: uint64(tableID), Secret: make([]byte, 32), Game: "ante", Hands: game.MaxRoundHands, Seats: l.reserve(players)}
 	timing := &tablepb.Timing{
 		AttachMs: 10_000, IntermissionMs: 3000, AutoMs: 500, RetentionMs: 1000, Budgeted: true,

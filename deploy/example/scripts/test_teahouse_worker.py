@@ -66,6 +66,21 @@ class WorkerTest(unittest.TestCase):
         self.assertEqual((first["active"], first["moves"]), ([0, 1], [list(range(1, 11))] * 2))
         self.assertEqual((last["active"], last["result"]), ([], [1, 3]))
 
+    def test_audiences_go_with_each_position_and_are_checked(self) -> None:
+        def play(name: str, returned: str) -> list[Any]:
+            method = f"def {name}(self, state, seat): return {returned}\n    def move("
+            script = "from teahouse_worker import PUBLIC\n" + NOISY.replace("def move(", method)
+            return run(["-c", script], move(""))[0]
+
+        for name in "signal_to", "chat_to":
+            told, moved = play(name, "{1 - seat, PUBLIC}")
+            self.assertEqual((told["protocol"], told[name]), (4, True))
+            self.assertEqual(moved[name], [[-1, 1], [-1, 0]])
+        self.assertEqual(play("chat_to", "range(seat)")[1]["chat_to"], [[], [0]])
+        for wrong in "None", "1", "[2]", "[-2]", "[0.5]", "['1']", "[True]", "''":
+            error = play("chat_to", wrong)[1]["error"]
+            self.assertIn("chat_to must return a list of seats from 0 to 1", error)
+
     def test_check(self) -> None:
         state = {"hands": ["a", ""]}
         requests = {"op": "check", "state": state}, {"op": "check", "state": {"cards": []}}

@@ -15,6 +15,7 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/ending"
 	"teahouse/pkg/gamecase"
+	"teahouse/pkg/wire/wirepb"
 )
 
 const (
@@ -57,6 +58,9 @@ type seatInfo struct {
 	Name   string `json:"name"`
 	Bot    bool   `json:"bot"`
 	Status string `json:"status"`
+	// Who gets its signals and its chat, in words; empty = the rules have no such list now.
+	SignalTo string `json:"signalTo"`
+	ChatTo   string `json:"chatTo"`
 }
 
 type moveInfo struct {
@@ -100,7 +104,8 @@ func (s *session) overview() overview {
 	}
 	for seat := range s.setup.Seats {
 		p := s.run.playerAt(seat)
-		o.Seats = append(o.Seats, seatInfo{uint64(p.ID), p.Name, s.bots[seat], statusOf(s.run, seat)})
+		signalTo, chatTo := s.run.describeAudiences(seat)
+		o.Seats = append(o.Seats, seatInfo{uint64(p.ID), p.Name, s.bots[seat], statusOf(s.run, seat), signalTo, chatTo})
 	}
 	if r := s.run; r != nil {
 		o.Table, o.Position, o.Over = s.tables, r.played, r.table.Over()
@@ -179,6 +184,7 @@ type command struct {
 	Data     json.RawMessage `json:"data"` // seat data of an arriving player
 	On       bool            `json:"on"`
 	Name     string          `json:"name"`
+	Signal   string          `json:"signal"` // JSON text
 }
 
 type outcome struct {
@@ -236,6 +242,8 @@ func (s *session) do(ctx context.Context, c command) (path string, err error) {
 		err = s.leaveLocked(ctx, game.PlayerID(c.Player))
 	case "sit_out":
 		return "", s.sitOutLocked(game.PlayerID(c.Player), c.On)
+	case "signal":
+		return "", dropped(s.signalLocked(c.Seat, &wirepb.Signal{Value: []byte(c.Signal)}))
 	case "enforce":
 		s.enforced = c.On
 	case "bot":

@@ -44,6 +44,7 @@ type client struct {
 
 	// Guarded by session.mu.
 	loggedIn bool
+	signals  bool   // its Hello asks for signals
 	attached bool   // it is attached to the current table
 	left     bool   // it has called table.leave for the current table
 	watched  uint64 // the table that it has named in table.watch; 0 = none
@@ -75,10 +76,17 @@ func (s *session) socket(ctx context.Context, w http.ResponseWriter, r *http.Req
 	}()
 	c.sendBytes(fmt.Appendf(nil, "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"+
 		"Sec-WebSocket-Accept: %s\r\nSec-WebSocket-Protocol: %s\r\n\r\n", accept, protocol))
-	c.read(buffered, func(call *wirepb.Call) {
+	c.read(buffered, func(e *wirepb.Envelope) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		s.answerLocked(ctx, c, call)
+		switch body := e.GetBody().(type) {
+		case *wirepb.Envelope_Hello:
+			c.signals = body.Hello.GetSignals()
+		case *wirepb.Envelope_Call:
+			s.answerLocked(ctx, c, body.Call)
+		case *wirepb.Envelope_Signal:
+			s.signalFromFrameLocked(c, body.Signal)
+		}
 	})
 }
 
@@ -92,8 +100,8 @@ func (s *session) admit(c *client) bool {
 	return true
 }
 
-// read handles messages until the connection ends or breaks the protocol.
-func (c *client) read(in io.Reader, answer func(*wirepb.Call)) {
+// read handles messages until the connection ends or breaks the protocol. It answers Hello and Ping, and passes on all but Ping.
+func (c *client) read(in io.Reader, handle func(*wirepb.Envelope)) {
 	var input []byte
 	for {
 		frame, err := c.framer.Next(input, maxMessage)
@@ -121,12 +129,13 @@ func (c *client) read(in io.Reader, answer func(*wirepb.Call)) {
 		case *wirepb.Envelope_Hello:
 			c.send(&wirepb.Envelope{Body: &wirepb.Envelope_Welcome{Welcome: &wirepb.Welcome{
 				Version: min(body.Hello.GetVersion(), wire.Version), Gateway: "playground",
-				HeartbeatMs: 10_000, IdleMs: uint32(idleTimeout.Milliseconds()), MaxFrame: 4 * budget.View,
+				HeartbeatMs: 10_000, IdleMs: uint32(idleTimeout.Milliseconds()), MaxFrame: 4 * budget.View, MaxSignal: new(uint32(maxSignal)),
 			}}})
+			handle(e)
 		case *wirepb.Envelope_Ping:
 			c.send(&wirepb.Envelope{Body: &wirepb.Envelope_Pong{Pong: &wirepb.Pong{Nonce: body.Ping.GetNonce(), TimeMs: unixMS()}}})
-		case *wirepb.Envelope_Call:
-			answer(body.Call)
+		case *wirepb.Envelope_Call, *wirepb.Envelope_Signal:
+			handle(e)
 		}
 	}
 }
@@ -141,7 +150,8 @@ func (s *session) answerLocked(ctx context.Context, c *client, call *wirepb.Call
 	switch method := call.GetMethod(); method {
 	case "auth.guest", "auth.login", "auth.oidc", "auth.resume", "auth.return":
 		c.loggedIn = true
-		login := &wirepb.LoginReply{Player: spectator, Name: "Spectator", Token: "playground", Epoch: 1, Table: c.binding(r)}
+		s.logins++
+		login := &wirepb.LoginReply{Player: spectator, Name: "Spectator", Token: "playground", Epoch: s.logins, Table: c.binding(r)}
 		if c.seat != game.Public {
 			login.Player, login.Name = uint64(r.playerAt(c.seat).ID), r.playerAt(c.seat).Name
 		}
@@ -179,6 +189,7 @@ func (s *session) answerLocked(ctx context.Context, c *client, call *wirepb.Call
 		}
 		c.watched = call.GetTable()
 		c.reply(call, &wirepb.WatchReply{Watched: c.spectated(r, s.revision)}, nil)
+		c.showSignals(s.revision, r.keptFor(game.Public)...)
 	case "table.attach", "table.move":
 		switch {
 		case !current:
@@ -281,6 +292,9 @@ func (c *client) attach(r *run, call *wirepb.Call) {
 	c.attached = true
 	c.send(&wirepb.Envelope{Body: &wirepb.Envelope_Reply{Reply: &wirepb.Reply{Id: call.GetId(), Code: out.Reply.Code, Payload: out.Reply.Payload}}})
 	c.push(r, out.Pushes)
+	for _, m := range r.keptFor(c.seat) {
+		c.signal(m)
+	}
 }
 
 // update sends a change of the table to the client: the pushes if it plays, and the public view if it watches.
@@ -290,6 +304,7 @@ func (c *client) update(r *run, revision int, pushes []table.Push) {
 	}
 	if r != nil && c.watched != 0 {
 		c.notify(&wirepb.Notice{Body: &wirepb.Notice_Watched{Watched: c.spectated(r, revision)}})
+		c.showSignals(revision, r.keptFor(game.Public)...)
 	}
 }
 

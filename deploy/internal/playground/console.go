@@ -20,6 +20,8 @@ const (
 	status  kind = "status"
 	warning kind = "warning"
 	failure kind = "failure"
+
+	signalled kind = "signal"
 )
 
 type line struct {

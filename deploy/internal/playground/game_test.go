@@ -90,6 +90,9 @@ func bidding(factor int64) game.Game {
 		},
 		Result: func(s *bids) ([]int64, bool) { return s.Totals, s.Moves == 6 },
 
+		SignalTo: func(s *bids, seat int) []int {
+			return [][]int{{1, game.Public}, nil}[min(1, seat+s.Moves%2)] // only seat 0 signals, and only after an even number of moves
+		},
 		Carry:     func(t typed.Table, _ *bids) any { return t.Hand },
 		RoundOver: func(t typed.Table, _ *bids) bool { return t.Totals[0] >= 18 },
 		Finished:  func(s *bids, seat int) bool { return s.Earlier[seat]+s.Totals[seat] >= 18 },

@@ -183,3 +183,80 @@ func TestEachFrameGetsOnlyItsOwnView(t *testing.T) {
 		}
 	}
 }
+
+// seated returns a frame that asks for signals and is attached.
+func seated(t *testing.T, p *Playground, seat int) *frame {
+	f := connect(t, p, seat)
+	f.send(`{"hello": {"version": 1, "signals": true}}`)
+	f.call("auth.guest", 0, "{}", `"OK"`)
+	f.call("table.attach", game.MakeTableID(1, 1), "{}", `"OK"`)
+	return f
+}
+
+func (f *frame) send(message string) {
+	if err := wsutil.WriteClientText(f.conn, []byte(message)); err != nil {
+		f.Fatal(err)
+	}
+}
+
+// signals returns the signals and the notices of drops that the frame has received since the last call.
+func (f *frame) signals() (all string) {
+	f.call("report", 0, "{}", "UNKNOWN_METHOD")
+	for message := range strings.Lines(f.received) {
+		if strings.HasPrefix(message, `{"signal`) {
+			all += message
+		}
+	}
+	f.received = ""
+	return all
+}
+
+func TestFramesExchangeSignalsByTheRules(t *testing.T) {
+	p := start(t, "")
+	sender, listener, older := seated(t, p, 0), seated(t, p, 1), connect(t, p, 1)
+	older.call("table.attach", game.MakeTableID(1, 1), "{}", `"OK"`)
+	expect := func(f *frame, count int, text string) {
+		t.Helper()
+		if got := f.signals(); strings.Count(got, "\n") != count || !strings.Contains(got, text) {
+			t.Errorf("got %q, want %d messages with %q", got, count, text)
+		}
+	}
+	watcher := connect(t, p, game.Public)
+	watcher.send(`{"hello": {"version": 1, "signals": true}}`)
+	watcher.call("table.watch", anyTable, "{}", `"OK"`)
+	sender.send(`{"signal": {"value": 111, "keep": true}}`)
+	sender.send(`{"signal": {"value": 111}}`)
+	expect(sender, 0, "")
+	expect(listener, 2, `"number":"1"`)
+	expect(older, 0, "")
+	if watcher.call("report", 0, "{}", "UNKNOWN_METHOD"); strings.Count(watcher.received, `"signals"`) < 2 {
+		t.Errorf("the spectator has received %s", watcher.received)
+	}
+	expect(seated(t, p, 1), 1, `"number":"1"`)
+	listener.send(`{"signal": {"value": 111}}`)
+	expect(listener, 1, "NOT_ALLOWED")
+
+	a := author{t, p.session}
+	for signal, want := range map[string]string{"{": "not JSON", strings.Repeat("1", maxSignal+1): "more than 1024 bytes"} {
+		if _, err := a.s.do(t.Context(), command{Do: "signal", Signal: signal}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
+	}
+	a.do(command{Do: "signal", Signal: strings.Repeat("1", maxSignal)})
+	expect(listener, 1, "")
+	if seats := a.s.overview().Seats; seats[0].SignalTo != "seat 1, spectators" || seats[1].SignalTo != "nobody" || seats[0].ChatTo != "" {
+		t.Errorf("the page shows %+v", seats)
+	}
+
+	a.s.mu.Lock()
+	err := a.try(0, 1)
+	a.s.mu.Unlock()
+	if err != nil {
+		t.Fatal(err)
+	}
+	expect(seated(t, p, 1), 0, "")
+	expect(seated(t, p, 0), 1, `"number":"1"`)
+	sender.send(`{"signal": {"clear": true}}`)
+	expect(sender, 0, "")
+	expect(seated(t, p, 0), 1, `"clear":true`)
+}

@@ -42,6 +42,9 @@ type run struct {
 	nowMS   uint64          // the table's time at the last action
 	since   time.Time       // the real time of the last action
 	numbers [game.MaxSeats]uint64
+
+	kept     []keptSignal // oldest first
+	numbered uint64       // kept signals and clears so far
 }
 
 // startRun deals the hand of a case, and ignores its steps.

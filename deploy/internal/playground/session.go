@@ -61,6 +61,7 @@ type session struct {
 	resting  [game.MaxSeats]bool // bots that wait for another seat's action
 	enforced bool                // deadlines also expire for the seats that the author plays
 	clients  map[*client]bool
+	logins   uint64 // counts the frames' logins; the epoch of the latest
 	closed   bool
 
 	revision int

@@ -21,19 +21,22 @@ export interface ChatMessage {
   text: string;
   /** A quick reaction from the built-in client, such as "thanks". */
   emote?: string;
+  /** The game's chatTo has let nobody but the sender receive it. */
+  unheard?: true;
   /** Unix time in milliseconds. */
   time: number;
 }
 
-export function messageOf({ key, number, player, name, text, emote, timeMs }: ChatLine, place: ChatMessage["place"], table?: TableState): ChatMessage {
+export function messageOf({ key, number, player, name, text, emote, timeMs, unheard }: ChatLine, place: ChatMessage["place"], table?: TableState): ChatMessage {
   const seat = table?.seats.find((s) => s.player === player)?.seat;
   return {
     id: `${player}-${key || number}`, place, player, name, text, time: Number(timeMs),
     ...(place === "match" && { number }), ...(seat !== undefined && { seat }), ...(emote && { emote: ChatLine_Emote[emote]?.toLowerCase() }),
+    ...(unheard && { unheard }),
   };
 }
 
-export function talk(core: Client, method: string, request: { text?: string; key?: bigint }, table?: bigint): Promise<TalkReply> {
+export function talk(core: Client, method: string, request: { text?: string; key?: bigint; seen?: bigint }, table?: bigint): Promise<TalkReply> {
   return explained(method, core.ask(method, TalkRequestSchema, request, TalkReplySchema, table));
 }
 
@@ -45,5 +48,6 @@ export function checkText(text: string): void {
 /** Posts a message once, even if the call is repeated after a reconnect. */
 export async function say(core: Client, method: string, text: string, table?: bigint): Promise<ChatLine> {
   checkText(text);
-  return (await talk(core, method, { text, key: crypto.getRandomValues(new BigUint64Array(1))[0] }, table)).line!;
+  const seen = method === "table.talk" ? core.seen : undefined;
+  return (await talk(core, method, { text, seen, key: crypto.getRandomValues(new BigUint64Array(1))[0] }, table)).line!;
 }

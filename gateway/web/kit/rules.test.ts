@@ -33,6 +33,17 @@ test("the description lists settings and optional functions", () => {
   expect(() => description({ ...base, view: undefined as never })).toThrow('needs a function "view"');
 });
 
+test("signalTo and chatTo go with each position, and are checked", async () => {
+  const audiences: Partial<typeof base> = { signalTo: async (_state, seat) => [1 - seat, PUBLIC], chatTo: (state, seat) => (state.hands[seat] ? [] : [0]) };
+  expect(JSON.parse(description({ ...base, ...audiences }))).toMatchObject({ protocol: 4, signal_to: true, chat_to: true });
+  expect(await ask(audiences)).toMatchObject({ signal_to: [[1, -1], [0, -1]], chat_to: [[], [0]] });
+  expect(await ask({ chatTo: () => [] })).not.toHaveProperty("signal_to");
+  for (const wrong of [undefined, 1, [2], [-2], [0.5], ["1"], new Array(1), new Set([1])]) {
+    expect((await ask({ chatTo: () => wrong as never })).error).toContain("chatTo must return an array of seats from 0 to 1, or PUBLIC, but for seat 0");
+  }
+  expect(() => description({ ...base, chatto: () => [] } as never)).toThrow('did you mean "chatTo"');
+});
+
 test("a view may redact its state in place", async () => {
   expect(await ask({ moves: async () => ["a"], stage: () => 4 })).toEqual({
     id: 7, state: { hands: ["茶\n🀄", ""] }, public: { hands: ["?", ""] }, views: [{ hands: ["茶\n🀄", ""] }, null], active: [1], moves: [null, ["a"]], stage: 4,

@@ -193,3 +193,15 @@ func TestDefaultQueueFollowsItsGame(t *testing.T) {
 		}
 	}
 }
+
+func TestGameWithAudiencesIsOfferedFromItsLevel(t *testing.T) {
+	mode := queueconfig.Mode{Name: "wolves", Game: "wolves", Seats: 4}
+	mode.SetTraits(game.Traits{MinSeats: 4, Policy: &game.Policy{Audiences: true}})
+	queues := []Queue{{Name: "wolves", Hands: []uint32{1}, Modes: []queueconfig.Mode{mode}}}
+	for level, want := range map[uint32]bool{17: false, 18: true} {
+		offered := slices.ContainsFunc(queueconfig.QueueMessages(queues, level), func(q *coordpb.Queue) bool { return len(q.Modes) > 0 })
+		if offered != want {
+			t.Errorf("at level %d the game is offered: %v", level, offered)
+		}
+	}
+}

@@ -23,3 +23,19 @@ func TestHandForwardsFinishedSeatsAndLists(t *testing.T) {
 		}
 	}
 }
+
+// nextDoor lets each seat signal to the next one, and silences the chat of seat 0.
+type nextDoor struct{ game.Hand }
+
+func (nextDoor) SignalTo(seat int) game.Audience { return game.Audience(0).With(seat + 1) }
+func (nextDoor) ChatTo(seat int) game.Audience   { return []game.Audience{0, game.Everybody}[seat] }
+
+func TestHandForwardsAudiences(t *testing.T) {
+	if got := game.AudiencesOf(wrapHand(knockout{}, Limit), 2); got.Signals != nil || got.Chat != nil {
+		t.Errorf("a hand without audiences has %v", got)
+	}
+	h := wrapHand(nextDoor{}, Limit)
+	if got := game.AudiencesOf(h, 2); !got.Signals[0].Has(1) || got.Signals[1].Has(1) || got.Chat[0] != 0 || got.Chat[1] != game.Everybody {
+		t.Errorf("the audiences are %v", got)
+	}
+}

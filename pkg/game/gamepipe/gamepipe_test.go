@@ -22,6 +22,7 @@ func TestRemoteHandKnowsItsRound(t *testing.T) {
 		View:     func(*int, int) struct{} { return struct{}{} },
 		Result:   func(*int) ([]int64, bool) { return nil, false },
 		Finished: func(_ *int, seat int) bool { return seat == 1 },
+		ChatTo:   func(_ *int, seat int) []int { return []int{game.Public, 1}[:seat] },
 	})
 	requests, client := io.Pipe()
 	responses, server := io.Pipe()
@@ -38,6 +39,9 @@ func TestRemoteHandKnowsItsRound(t *testing.T) {
 	finisher, lister, prompt := h.(game.Finisher), h.(game.Lister), h.Prompt(0).Payload
 	if finisher.Finished(0) || !finisher.Finished(1) || !lister.Lists(prompt, []byte("7")) || lister.Lists(prompt, []byte("8")) {
 		t.Errorf("the hand with the prompt %s answers differently", prompt)
+	}
+	if got := game.AudiencesOf(h, 2); !reflect.DeepEqual(got, game.Audiences{Chat: []game.Audience{0, game.Audience(0).With(game.Public)}}) {
+		t.Errorf("the audiences are %v", got)
 	}
 }
 

@@ -107,6 +107,9 @@ func (s *suite) sound(h game.Hand) error {
 	if err := s.alive(h); err != nil {
 		return err
 	}
+	if _, addresses := h.(game.Addresser); addresses && !game.TraitsOf(s.g).Policy.HasAudiences() {
+		return errors.New("the hand is a game.Addresser, so the game must set Policy.Audiences")
+	}
 	again, err := s.copy(h)
 	if err != nil {
 		return err

@@ -33,12 +33,16 @@ type (
 	partial struct{ *cardHand }
 	revived struct{ *cardHand }
 	carrier struct{ *cardHand }
+	hushed  struct{ *cardHand }
 )
 
 func (endless) Phase() game.Phase          { return game.Phase{Serial: 1, Limit: time.Second} }
 func (endless) Expire() (game.Step, error) { return game.Step{}, nil }
 
 func (h partial) Timeouts(seats []int) (game.Step, error) { return h.Timeout(seats[0]) }
+
+func (hushed) SignalTo(int) game.Audience { return 0 }
+func (hushed) ChatTo(int) game.Audience   { return 0 }
 
 func (h revived) Finished(seat int) bool { return h.Prompt(seat).Serial == 0 }
 
@@ -54,6 +58,9 @@ func offences() map[string]offence {
 		"needs a finished seat again": {"rounds", func() game.Game {
 			return offender{wrap: func(h *cardHand) game.Hand { return revived{h} }}
 		}, "was finished"},
+		"governs chat without saying so": {"rounds", func() game.Game {
+			return offender{wrap: func(h *cardHand) game.Hand { return hushed{h} }}
+		}, "Policy.Audiences"},
 		"carries a value without saying so": {"rounds", func() game.Game {
 			return offender{wrap: func(h *cardHand) game.Hand { return carrier{h} }}
 		}, "Policy.Carries"},

@@ -325,6 +325,9 @@ func (s *suite) look(h game.Hand) []entry {
 		result(h),
 		{"round", fmt.Sprint(finishedSeats(h, s.g.Seats()))},
 	}
+	if _, over := h.Result(); !over {
+		all = append(all, entry{"audiences of signals and chat", fmt.Sprint(game.AudiencesOf(h, s.g.Seats()))})
+	}
 	for seat := game.Public; seat < s.g.Seats(); seat++ {
 		all = append(all, seen(h, seat, true)...)
 	}

@@ -266,3 +266,18 @@ func TestPhasesAndSetupDataMeetTheContract(t *testing.T) {
 		Result: func(s *ballot) ([]int64, bool) { return make([]int64, len(s.Votes)), s.Day == 3 },
 	}), typedtest.Data{Table: "map", Seats: []any{1, 2}})
 }
+
+func TestAudienceOutsideTheTableFailsLikeAView(t *testing.T) {
+	for name, declare := range map[string]func(*typed.Game[race, add, race], func(*race, int) []int){
+		"SignalTo": func(def *typed.Game[race, add, race], f func(*race, int) []int) { def.SignalTo = f },
+		"ChatTo":   func(def *typed.Game[race, add, race], f func(*race, int) []int) { def.ChatTo = f },
+	} {
+		def := racing()
+		declare(&def, func(_ *race, seat int) []int { return []int{game.Public, seat + 1} })
+		g := typed.New(def)
+		_, err := g.Deal(game.Setup{Seats: 2})
+		if err == nil || !strings.Contains(err.Error(), name+" of seat 1 lists seat 2 at a table of 2") || !game.TraitsOf(g).Policy.Audiences {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}

@@ -264,3 +264,29 @@ func TestOldHistory(t *testing.T) {
 		t.Errorf("the result is %v", m)
 	}
 }
+
+func TestWithheldMessageLeavesNoGapInAMatch(t *testing.T) {
+	s := open(t, sqliteDSN(t))
+	must(t, s.Schema.Migrate(t.Context()))
+	var read [2][]store.Line
+	for withheld := range read {
+		c := matchChat{t, s, game.MakeTableID(1, uint64(7+withheld)), time.UnixMilli(1_700_000_000_000)}
+		say := func(second time.Duration, l store.MatchLine) {
+			l.At, l.NumberByTime, l.Unheard = c.now.Add(second*time.Second), true, len(l.Hearers) == 1
+			_, _, err := s.Matches.SayInMatch(t.Context(), l)
+			must(t, err)
+		}
+		say(0, c.line(3, 1, 3))
+		if withheld == 1 {
+			say(1, c.line(1, 2, 1, 2))
+		}
+		say(2, c.line(1, 3))
+		c.wantUnread(0, uint32(1+withheld), 1)
+		var err error
+		read[withheld], err = s.Matches.ReadMatchLines(t.Context(), 3, c.id, 0, 200)
+		must(t, err)
+	}
+	if !slices.Equal(read[0], read[1]) || len(read[0]) != 2 || !read[0][0].Unheard || read[0][1].Unheard {
+		t.Errorf("player 3 reads %v, and with a withheld message %v", read[0], read[1])
+	}
+}

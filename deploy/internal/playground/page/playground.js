@@ -10,7 +10,7 @@ import { changeList, compare, element, parse, tree } from "./changes.js";
  * @typedef {{ player: number, name: string }} Player
  * @typedef {{ number: number, kind: string, text: string }} Line
  * @typedef {{ revision: number, games: Game[], ownPage: boolean, setup: Setup, table: number, failure: string,
- *   seats: (Player & { bot: boolean, status: string })[], enforced: boolean, moves: Move[], position: number, over: boolean, last: boolean,
+ *   seats: (Player & { bot: boolean, status: string, signalTo: string, chatTo: string })[], enforced: boolean, moves: Move[], position: number, over: boolean, last: boolean,
  *   ending: string, guests: (Player & { seat: number, sitsOut: boolean })[] | null,
  *   state: string, before: string, console: Line[] }} Overview
  */
@@ -55,10 +55,17 @@ function pane({ player, name }, seat) {
   Object.assign(frame.dataset, { seat, player, name });
   const bot = element("input", { type: "checkbox", ariaLabel: `Bot plays seat ${seat}`, onchange: () => void send({ do: "bot", seat, on: bot.checked }) });
   const status = element("span", { className: "status" });
+  const hearers = element("p", { className: "hearers" });
+  const value = element("input", { ariaLabel: `Signal of seat ${seat}`, placeholder: "Signal (JSON)", required: true, autocomplete: "off" });
+  const signals = element("form", {}, value, element("button", { ariaLabel: `Send signal of seat ${seat}` }, "Send"));
+  signals.onsubmit = (event) => {
+    event.preventDefault();
+    void send({ do: "signal", seat, signal: value.value });
+  };
   const section = element("section", { className: "pane", ariaLabel: title },
     element("header", {}, element("h2", {}, title), status, ...(seat < 0 ? [] : [element("label", {}, bot, "Bot")])),
-    element("div", {}, frame));
-  return { seat, player, section, frame, bot, status, loaded: "" };
+    element("div", {}, frame), hearers, signals);
+  return { seat, player, section, frame, bot, status, hearers, signals, loaded: "" };
 }
 
 /** @type {ReturnType<typeof pane>[]} */
@@ -78,9 +85,12 @@ function showPanes(now) {
     const wanted = own ? `table ${now.table}` : "built-in";
     if (p.loaded !== wanted) p.frame.contentWindow?.location.replace(own ? "/" : `/_playground/table#/${p.seat < 0 ? "watch/1" : "table"}`);
     p.loaded = wanted;
-    const { bot = false, status = "" } = now.seats[p.seat] ?? {};
+    const { bot = false, status = "", signalTo = "", chatTo = "" } = now.seats[p.seat] ?? {};
     Object.assign(p.bot, { checked: bot, disabled: !bots, title: bots ? "" : "The game has neither a list of moves nor a bot function" });
     p.status.textContent = status;
+    p.hearers.textContent = [signalTo && `Signals → ${signalTo}`, chatTo && `Chat → ${chatTo}`].filter(Boolean).join("\n");
+    p.hearers.hidden = !signalTo && !chatTo;
+    p.signals.hidden = !signalTo;
     p.section.classList.toggle("active", status.includes("move"));
   }
 }

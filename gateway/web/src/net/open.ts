@@ -88,6 +88,7 @@ class Playing implements Client {
   private match: OpenMatch | undefined;
   private session: Session | undefined;
   private seat: SeatAt | undefined;
+  seen = 0n;
   private games: typeof import("../model/games") | undefined; // there as soon as there is a table
   private loading: Promise<void> | undefined;
   private table: TableState | undefined;
@@ -696,7 +697,9 @@ class Playing implements Client {
         this.table = { ...games.take(before, push, when), moving: false };
         if (this.table.unseated === "moved" && !this.leaving) return this.followMove(seat.id);
         // Who comes back sees how things stand, not the whole hand once more.
-        if (push.number >= seat.newest) this.update(this.table);
+        if (push.number < seat.newest) continue;
+        this.seen = push.number;
+        this.update(this.table);
       } catch (err) {
         console.error("teahouse: the table does not make sense", err);
         if (++this.nonsense < mostNonsense) seat.startOver();

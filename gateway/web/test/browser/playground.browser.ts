@@ -45,6 +45,8 @@ serve({
   resign: (table, state) => void (state.over = true),
   view: ({ names }) => ({ names }),
   result: (state) => state.over && state.scores,
+  signalTo: (state, seat) => (seat === 0 ? [1, -1] : []),
+  chatTo: (state, seat) => (seat === 0 ? [] : [0]),
   afterHand: (table, state, { reason }) => ({ carry: reason }),
 }, { api: 2 });`;
 
@@ -180,6 +182,13 @@ test("players arrive, sit out and leave at an open table", async () => {
   await shows("#guests li", /Player 2\s*not dealt in/);
   await pane(0).getByRole("button", { name: "Sit out" }).click();
   await page.getByRole("checkbox", { name: "Sit out: Player 0", checked: true }).waitFor();
+  expect(await page.locator(".hearers:visible").allInnerTexts()).toEqual(["Signals → seat 1, spectators\nChat → nobody", "Signals → nobody\nChat → seat 0"]);
+  for (const seat of [0, 1]) {
+    await page.getByRole("textbox", { name: `Signal of seat ${seat}` }).fill('{"hover":"<b>3"}');
+    await press(`Send signal of seat ${seat}`);
+  }
+  await shows("#console .signal", 'Seat 0 → seat 1, spectators: {"hover":"<b>3"}');
+  await shows("#notice", "the rules let nobody hear the seat");
   await shoot(page, "playground-open-table");
   expect(await faults(page)).toEqual([]);
   await pane(0).getByRole("button", { name: "win" }).click();

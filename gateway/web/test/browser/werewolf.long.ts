@@ -68,7 +68,7 @@ test("the village banishes the wolf with changed votes", async () => {
   await choose(ann.p, "day", wolf.seat); // without this, Bob would be banished
   for (const p of players) p.page.setDefaultTimeout(120_000);
   await shoot(ann.p.page, "werewolf-day");
-  for (const p of players) expect(await p.page.locator("[data-final]").innerText()).toMatch(new RegExp(`winner\\s+village\\s+wolf\\s+${wolf.seat}`));
+  for (const p of players) expect(await p.page.locator("[data-final]").innerText()).toMatch(new RegExp(`winner\\s+village\\s+wolves\\s+${wolf.seat}`));
   await ann.p.check("werewolf-result");
 
   const [night, dawn, day] = await Promise.all(["night", "dawn", "day"].map((step) => seen(ann.p, step))) as [Sight[], Sight[], Sight[]];

@@ -136,6 +136,7 @@
           </p>
           {#if line.emote}<span class="seal">{inWords(line.emote) || "?"}</span>
           {:else}<p class="text" dir="auto">{line.text}</p>{/if}
+          {#if line.unheard}<p class="quiet who" data-unheard>{t("unheard")}</p>{/if}
         {/if}
       </div>
     {:else}

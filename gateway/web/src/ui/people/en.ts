@@ -63,6 +63,7 @@ export const en = {
   message: "Message",
   block: "Block",
   blockSays: "You won't receive messages, friend requests, invitations, challenges or rematch offers from each other. If you are friends, the friendship ends. {name} won't be notified. Lobby and spectator chat are public: their messages there are hidden from you, but they can read yours.",
+  unheard: "Only you see this. The rules let nobody hear you then.",
   blockedHere: "Players you have blocked don't see your messages here.",
   unblock: "Unblock",
   blocked: "Blocked players",

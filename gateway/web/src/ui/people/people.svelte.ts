@@ -410,7 +410,7 @@ export class People {
     const key = crypto.getRandomValues(new BigUint64Array(1))[0]! | 1n;
     const said = await this.#try<{ line?: ChatLine }>(
       near(at)
-        ? this.#talk(at, { key, ...what })
+        ? this.#talk(at, { key, ...what, ...(at === atTable && { seen: this.#client.seen }) })
         : this.#ask("chat.say", SayRequestSchema, { to: at, key, ...what }, SayReplySchema),
       calls.chat,
       "rejected message",

@@ -65,6 +65,7 @@ export const zh: Record<keyof typeof en, string> = {
   message: "私聊",
   block: "屏蔽",
   blockSays: "你们将不再收到对方的消息、好友申请、邀请、挑战和再战请求。如果你们是好友，好友关系将解除。{name} 不会收到通知。大厅和观战聊天是公开的：对方的发言会对你隐藏，但对方仍能看到你的发言。",
+  unheard: "仅你可见。按照规则，当时没有人能收到你的发言。",
   blockedHere: "被你屏蔽的玩家看不到你在这里的发言。",
   unblock: "取消屏蔽",
   blocked: "已屏蔽的玩家",

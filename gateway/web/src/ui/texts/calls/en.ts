@@ -14,6 +14,7 @@ export const en = {
   rematchGone: "A rematch of this game is no longer possible. Send a new challenge.",
   friendNotFound: "No player has that name. Only players with an account can be found by name.",
   youBlocked: "You have blocked this player. Unblock them to contact them.",
+  chatLate: "Not sent: the game has moved on, and other players can hear you now.",
   chatAccount: "You need an account to post here.",
   chatHands: { one: "To post here, you need an account or {n} finished rated hand.", other: "To post here, you need an account or {n} finished rated hands." },
   moveFailed: "The game could not handle that move. Choose another one.",

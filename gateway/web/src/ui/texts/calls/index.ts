@@ -57,6 +57,7 @@ export const friendRequest: Call = { ...toPlayer, [Code.NOT_FOUND]: text("friend
 
 export const chat: Call = {
   ...toPlayer,
+  [Code.PROMPT_GONE]: text("chatLate"),
   // Only the detail carries the operator's limit.
   [Code.NO_ACCOUNT]: (detail) => {
     const hands = /hands required: (\d+)/.exec(detail);

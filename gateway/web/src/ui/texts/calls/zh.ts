@@ -14,6 +14,7 @@ export const zh = {
   rematchGone: "这场对局已无法再战，请重新发起挑战。",
   friendNotFound: "没有叫这个名字的玩家。只有注册了账号的玩家才能按名字找到。",
   youBlocked: "你已屏蔽这位玩家，取消屏蔽后才能联系对方。",
+  chatLate: "未发送：游戏已进入下一步，现在其他玩家也能看到你的发言。",
   chatAccount: "注册账号后才能在这里发言。",
   chatHands: "注册账号或完成 {n} 局计等级分的对局后，才能在这里发言。",
   moveFailed: "游戏无法处理该操作，请换一个。",
