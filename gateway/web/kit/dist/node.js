@@ -12960,6 +12960,7 @@ var Playing = class {
 	match;
 	session;
 	seat;
+	seen = 0n;
 	games;
 	loading;
 	table;
@@ -13626,7 +13627,9 @@ var Playing = class {
 					moving: false
 				};
 				if (this.table.unseated === "moved" && !this.leaving) return this.followMove(seat.id);
-				if (push.number >= seat.newest) this.update(this.table);
+				if (push.number < seat.newest) continue;
+				this.seen = push.number;
+				this.update(this.table);
 			} catch (err) {
 				console.error("teahouse: the table does not make sense", err);
 				if (++this.nonsense < mostNonsense) seat.startOver();
@@ -14414,7 +14417,7 @@ function challengeNoticeOf({ kind, id, by, title }) {
 	};
 }
 init_wire();
-function messageOf({ key, number, player, name, text, emote, timeMs }, place, table) {
+function messageOf({ key, number, player, name, text, emote, timeMs, unheard }, place, table) {
 	const seat = table?.seats.find((s) => s.player === player)?.seat;
 	return {
 		id: `${player}-${key || number}`,
@@ -14425,7 +14428,8 @@ function messageOf({ key, number, player, name, text, emote, timeMs }, place, ta
 		time: Number(timeMs),
 		...place === "match" && { number },
 		...seat !== void 0 && { seat },
-		...emote && { emote: ChatLine_Emote[emote]?.toLowerCase() }
+		...emote && { emote: ChatLine_Emote[emote]?.toLowerCase() },
+		...unheard && { unheard }
 	};
 }
 function talk(core, method, request, table) {
@@ -14440,6 +14444,7 @@ async function say(core, method, text, table) {
 	checkText(text);
 	return (await talk(core, method, {
 		text,
+		seen: method === "table.talk" ? core.seen : void 0,
 		key: crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0]
 	}, table)).line;
 }

@@ -7871,6 +7871,7 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 	match;
 	session;
 	seat;
+	seen = 0n;
 	games;
 	loading;
 	table;
@@ -8417,7 +8418,8 @@ var e8 = 1500, t8 = 1e3, n8 = 3e3, r8 = 2e3, i8 = 5, a8 = 3, o8 = /* @__PURE__ *
 					...t.take(n, r, a),
 					moving: !1
 				}, this.table.unseated === "moved" && !this.leaving) return this.followMove(e.id);
-				r.number >= e.newest && this.update(this.table);
+				if (r.number < e.newest) continue;
+				this.seen = r.number, this.update(this.table);
 			} catch (t) {
 				console.error("teahouse: the table does not make sense", t), ++this.nonsense < a8 ? e.startOver() : e.end(new L(z.BAD_FRAME, "the table does not make sense", { cause: t }));
 				continue;
@@ -8987,18 +8989,19 @@ function ux({ kind: e, id: t, by: n, title: r }) {
 	};
 }
 I();
-function dx({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o }, s, c) {
-	let l = c?.seats.find((e) => e.player === n)?.seat;
+function dx({ key: e, number: t, player: n, name: r, text: i, emote: a, timeMs: o, unheard: s }, c, l) {
+	let u = l?.seats.find((e) => e.player === n)?.seat;
 	return {
 		id: `${n}-${e || t}`,
-		place: s,
+		place: c,
 		player: n,
 		name: r,
 		text: i,
 		time: Number(o),
-		...s === "match" && { number: t },
-		...l !== void 0 && { seat: l },
-		...a && { emote: ou[a]?.toLowerCase() }
+		...c === "match" && { number: t },
+		...u !== void 0 && { seat: u },
+		...a && { emote: ou[a]?.toLowerCase() },
+		...s && { unheard: s }
 	};
 }
 function fx(e, t, n, r) {
@@ -9010,6 +9013,7 @@ function px(e) {
 async function mx(e, t, n, r) {
 	return px(n), (await fx(e, t, {
 		text: n,
+		seen: t === "table.talk" ? e.seen : void 0,
 		key: crypto.getRandomValues(/* @__PURE__ */ new BigUint64Array(1))[0]
 	}, r)).line;
 }

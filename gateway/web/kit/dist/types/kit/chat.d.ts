@@ -15,13 +15,16 @@ export interface ChatMessage {
     text: string;
     /** A quick reaction from the built-in client, such as "thanks". */
     emote?: string;
+    /** The game's chatTo has let nobody but the sender receive it. */
+    unheard?: true;
     /** Unix time in milliseconds. */
     time: number;
 }
-export declare function messageOf({ key, number, player, name, text, emote, timeMs }: ChatLine, place: ChatMessage["place"], table?: TableState): ChatMessage;
+export declare function messageOf({ key, number, player, name, text, emote, timeMs, unheard }: ChatLine, place: ChatMessage["place"], table?: TableState): ChatMessage;
 export declare function talk(core: Client, method: string, request: {
     text?: string;
     key?: bigint;
+    seen?: bigint;
 }, table?: bigint): Promise<TalkReply>;
 /** Rejects what the cluster would take for a request to fetch messages. */
 export declare function checkText(text: string): void;

@@ -170,6 +170,8 @@ export interface Client {
     challenge(what: ChallengeAsk, which: ChallengeRef): Promise<Challenge>;
     /** Removes an ended challenge from the list. */
     dismissChallenge(id: bigint): Promise<void>;
+    /** The number of the last event that `state.table` shows, for TalkRequest.seen. */
+    readonly seen?: bigint;
     /** Is table.talk for a match that is open or finished. A message is posted once, and fetching marks the messages as read. */
     talkInMatch(match: bigint, talk: MatchTalk): Promise<TalkReply>;
     /** Removes a finished match from the list. */
