@@ -13,6 +13,7 @@ import (
 
 	"teahouse/pkg/game"
 	"teahouse/pkg/gamecase"
+	"teahouse/pkg/wire/wirepb"
 )
 
 // author drives a session as a game's author would. No timer runs; wait advances the time.
@@ -314,5 +315,22 @@ func TestSavedGoSourceIsCompiled(t *testing.T) {
 	a.expect(3, 3, 600)
 	if got, want := a.do(command{Do: "save", Name: "a"}), filepath.Join(dir, "testdata/a.case.json"); got != want {
 		t.Errorf("the case is %s, want %s", got, want)
+	}
+}
+
+func TestKeptSignalsHaveALimitUntilTheyAreCleared(t *testing.T) {
+	s := newAuthor(t, original(), new(console)).s
+	stroke := &wirepb.Signal{Value: []byte(strings.Repeat("1", maxSignal)), Keep: true}
+	for n := range maxKept / maxSignal {
+		if reason := s.signalLocked(0, stroke); reason != 0 {
+			t.Fatalf("signal %d is dropped: %v", n, reason)
+		}
+	}
+	if full, live := s.signalLocked(0, stroke), s.signalLocked(0, &wirepb.Signal{Value: stroke.Value}); full != wirepb.SignalsDropped_KEPT_FULL || live != 0 {
+		t.Errorf("at a full table a kept signal gets %v, and a live one %v", full, live)
+	}
+	s.signalLocked(0, &wirepb.Signal{Clear: true})
+	if reason := s.signalLocked(0, stroke); reason != 0 {
+		t.Errorf("after a clear: %v", reason)
 	}
 }

@@ -57,8 +57,11 @@ func TestWrongAudiencesFail(t *testing.T) {
 			t.Errorf("%s: %v, want %q", lists, err, want)
 		}
 	}
-	if err := (&Description{Protocol: 3, Name: "g", MinSeats: 2, SignalTo: true}).Validate(); err == nil || !strings.Contains(err.Error(), "protocol 4") {
-		t.Errorf("a worker that an older node would accept: %v", err)
+	for _, declared := range []Declaration{{SignalTo: true}, {ChatTo: true}} {
+		d := Description{Protocol: 3, Name: "g", MinSeats: 2, Declaration: declared}
+		if err := d.Validate(); err == nil || !strings.Contains(err.Error(), "protocol 4") {
+			t.Errorf("a worker that an older node would accept, with %+v: %v", declared, err)
+		}
 	}
 }
 
