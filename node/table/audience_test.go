@@ -124,3 +124,29 @@ func TestDelayedChatReachesNoNewListener(t *testing.T) {
 		t.Error("a game without audiences refuses a late message")
 	}
 }
+
+// silentGame is a game.Game of its own kind, whose hands let everybody signal and nobody talk, even after their end.
+type silentGame struct{ game.Game }
+
+type silentHand struct{ game.Hand }
+
+func (g silentGame) Traits() game.Traits { return game.TraitsOf(g.Game) }
+
+func (g silentGame) Deal(s game.Setup) (game.Hand, error) {
+	h, err := g.Game.Deal(s)
+	return silentHand{h}, err
+}
+
+func (silentHand) SignalTo(int) game.Audience { return game.Everybody }
+func (silentHand) ChatTo(int) game.Audience   { return 0 }
+
+func TestAddresserGovernsOnlyItsOpenHand(t *testing.T) {
+	l := newLoungeOf(t, silentGame{anteGame()}, chairs(2, 0), func(*tablepb.Create) {}, 1, 2)
+	for _, want := range []struct{ hearers, signalling int }{{1, 2}, {2, 0}} {
+		_, hearers, err := l.table.Hearers(1, 1)
+		if _, signals := l.table.SignalAudiences(); err != nil || len(hearers) != want.hearers || len(signals) != want.signalling {
+			t.Errorf("in phase %v, player 1 is heard by %v, %v, and the signals go to %v", l.table.Phase(), hearers, err, signals)
+		}
+		l.finishHand()
+	}
+}

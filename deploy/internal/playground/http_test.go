@@ -258,5 +258,6 @@ func TestFramesExchangeSignalsByTheRules(t *testing.T) {
 	expect(seated(t, p, 0), 1, `"number":"1"`)
 	sender.send(`{"signal": {"clear": true}}`)
 	expect(sender, 0, "")
+	expect(listener, 0, "")
 	expect(seated(t, p, 0), 1, `"clear":true`)
 }
