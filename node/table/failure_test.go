@@ -177,3 +177,24 @@ func TestWhoForfeitsIfAGoGameFails(t *testing.T) {
 		})
 	}
 }
+
+// The leader's finding takes a while, so its command counts only for the prompt that was examined, and only while that is open.
+func TestStuckCommandConcernsOnePrompt(t *testing.T) {
+	r := fixture{scores: []int64{10, 0}}.open(t, versions.TrueResults.Level(), &linkpb.CreateTable{Hands: 1})
+	seat := r.table.Message().Seats[0]
+	stuck := func(prompt uint64, spoiler *uint32) {
+		r.apply(&tablepb.Command{Body: &tablepb.Command_Stuck{Stuck: &tablepb.Stuck{Player: seat.Player, Prompt: prompt, Spoiler: spoiler}}})
+	}
+	stuck(seat.Prompt.Number+1, new(uint32(1)))
+	if r.table.Over() {
+		t.Fatal("a finding about another prompt has ended the round")
+	}
+	stuck(seat.Prompt.Number, nil)
+	if !r.table.HasStuckPlayer() {
+		t.Fatal("the player is not stuck")
+	}
+	r.play("0:pass")
+	if r.table.HasStuckPlayer() {
+		t.Error("the player is still stuck after a move")
+	}
+}

@@ -210,3 +210,16 @@ func TestPowerCutsBetweenTheSyncs(t *testing.T) {
 		t.Error("that is too few")
 	}
 }
+
+// A follower writes its leader's entries through the same log, but has nothing of its own to send or to wait for.
+func TestOnlyTheLeaderCountsItsWrites(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		c.fill(1, "entry ", 5)
+		time.Sleep(time.Second)
+		for _, nd := range nodes {
+			if n := nd.group(1).unwritten.Load(); n != 0 {
+				t.Errorf("%s counts %d unwritten proposals", nd.id, n)
+			}
+		}
+	})
+}

@@ -265,3 +265,20 @@ func TestIdleRequestEndsWithTheLeadership(t *testing.T) {
 		}
 	})
 }
+
+// The beats of a deposed leader must not hide the death of its successor.
+func TestBeatOfAnEarlierTermIsNoSignOfLife(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		term := c.term()
+		nodes[0].vanish()
+		for range 20 {
+			for _, nd := range nodes[1:] {
+				nd.host.onClaim(transport.Claim{Group: 1, Term: term - 1})
+			}
+			time.Sleep(usualTimings().Heartbeat / 5)
+		}
+		if !nodes[1].group(1).State().Leading && !nodes[2].group(1).State().Leading {
+			t.Error("no follower has taken over")
+		}
+	})
+}
