@@ -8,8 +8,10 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/gateway/conn/websocket"
 	"teahouse/pkg/game/budget"
 	"teahouse/pkg/game/delta"
+	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -149,5 +151,14 @@ func TestDeltasAreUsedWhereTheySaveBytes(t *testing.T) {
 				t.Errorf("the codings are %s, want %s", got, c.want)
 			}
 		})
+	}
+}
+
+func TestEachFramingHasOneStreamOfDeltas(t *testing.T) {
+	for framer, own := range map[wire.Framer]bool{wire.Binary{}: true, websocket.New(""): true, websocket.New(websocket.JSON): false} {
+		s := &session{framer: framer}
+		if got := s.viewsLocked(); got == nil || (got == &s.views) != own {
+			t.Errorf("%T has the stream %p, and the session %p", framer, got, &s.views)
+		}
 	}
 }

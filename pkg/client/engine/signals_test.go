@@ -165,3 +165,28 @@ func TestWindowNarrowsAndRecovers(t *testing.T) {
 		t.Errorf("the window had room for %v KiB, want %v", got, want)
 	}
 }
+
+// eager receives all signals whenever it is woken.
+type eager struct{ tab **Table }
+
+func (e eager) WakeUp() { receiveSignals(*e.tab) }
+
+func TestMissingKeptSignalsAreFetchedAfterAHold(t *testing.T) {
+	var tab *Table
+	r, tab := attachedWithSignals(t, eager{&tab})
+	settle := func() (calls []*wirepb.Call) {
+		for _, done := range r.Take().Done {
+			done()
+		}
+		return r.Take().Calls
+	}
+	r.Hold()
+	for n := range uint64(17) {
+		r.Signal(largeSignal(n + 1))
+	}
+	held := settle()
+	r.Release()
+	if calls := settle(); len(held) > 0 || len(calls) != 1 || calls[0].Method != "table.attach" {
+		t.Errorf("the calls are %v during the hold and %v after it, want one attach after it", held, calls)
+	}
+}
