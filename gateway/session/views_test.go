@@ -156,7 +156,7 @@ func TestDeltasAreUsedWhereTheySaveBytes(t *testing.T) {
 
 func TestEachFramingHasOneStreamOfDeltas(t *testing.T) {
 	for framer, own := range map[wire.Framer]bool{wire.Binary{}: true, websocket.New(""): true, websocket.New(websocket.JSON): false} {
-		s := &session{framer: framer}
+		s := &session{framer: framer, caller: new(caller)}
 		if got := s.viewsLocked(); got == nil || (got == &s.views) != own {
 			t.Errorf("%T has the stream %p, and the session %p", framer, got, &s.views)
 		}

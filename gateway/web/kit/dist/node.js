@@ -10164,8 +10164,8 @@ var Line = class {
 	socket;
 	timer;
 	base = /* @__PURE__ */ new Uint8Array();
-	window;
-	windowTimer;
+	allowance;
+	probeTimer;
 	over = false;
 	heard = monotonic();
 	sent = monotonic();
@@ -10284,18 +10284,18 @@ var Line = class {
 		const [size, longest] = [signal.value.length, this.welcome?.maxSignal];
 		if (longest === void 0) return false;
 		if (size > longest) throw new Refused(Code.BAD_REQUEST, `the signal has ${size} bytes, but the gateway allows ${longest}`);
-		this.window ??= new SignalWindow(this.clock.roundTrip() ?? 0);
-		if (!this.window.admit(size)) return false;
-		this.probeLater(this.window);
+		this.allowance ??= new SignalWindow(this.clock.roundTrip() ?? 0);
+		if (!this.allowance.admit(size)) return false;
+		this.probeLater(this.allowance);
 		return this.send({
 			case: "signal",
 			value: signal
 		});
 	}
-	probeLater(window) {
-		if (!window.wantsProbe()) return;
-		this.windowTimer = setTimeout(() => {
-			window.probe(monotonic());
+	probeLater(allowance) {
+		if (!allowance.wantsProbe()) return;
+		this.probeTimer = setTimeout(() => {
+			allowance.probe(monotonic());
 			this.send({
 				case: "ping",
 				value: {
@@ -10307,7 +10307,7 @@ var Line = class {
 	}
 	close() {
 		this.over = true;
-		clearTimeout(this.windowTimer);
+		clearTimeout(this.probeTimer);
 		clearTimeout(this.timer);
 		this.socket.close();
 	}
@@ -10366,9 +10366,9 @@ var Line = class {
 				});
 				return;
 			case "pong":
-				if (body.value.nonce === 0n && this.window) {
-					this.window.confirm(this.heard);
-					this.probeLater(this.window);
+				if (body.value.nonce === 0n && this.allowance) {
+					this.allowance.confirm(this.heard);
+					this.probeLater(this.allowance);
 					return;
 				}
 				this.clock.pong(body.value, this.heard);

@@ -5930,8 +5930,8 @@ var dv = 2, fv = 16384, pv = 8e3, mv = 3e3, hv = 5e3, gv = 2e3, _v = 3e4, vv = c
 	socket;
 	timer;
 	base = /* @__PURE__ */ new Uint8Array();
-	window;
-	windowTimer;
+	allowance;
+	probeTimer;
 	over = !1;
 	heard = U();
 	sent = U();
@@ -6013,13 +6013,13 @@ var dv = 2, fv = 16384, pv = 8e3, mv = 3e3, hv = 5e3, gv = 2e3, _v = 3e4, vv = c
 		let [t, n] = [e.value.length, this.welcome?.maxSignal];
 		if (n === void 0) return !1;
 		if (t > n) throw new L(z.BAD_REQUEST, `the signal has ${t} bytes, but the gateway allows ${n}`);
-		return this.window ??= new uv(this.clock.roundTrip() ?? 0), this.window.admit(t) ? (this.probeLater(this.window), this.send({
+		return this.allowance ??= new uv(this.clock.roundTrip() ?? 0), this.allowance.admit(t) ? (this.probeLater(this.allowance), this.send({
 			case: "signal",
 			value: e
 		})) : !1;
 	}
 	probeLater(e) {
-		e.wantsProbe() && (this.windowTimer = setTimeout(() => {
+		e.wantsProbe() && (this.probeTimer = setTimeout(() => {
 			e.probe(U()), this.send({
 				case: "ping",
 				value: {
@@ -6030,7 +6030,7 @@ var dv = 2, fv = 16384, pv = 8e3, mv = 3e3, hv = 5e3, gv = 2e3, _v = 3e4, vv = c
 		}, 100));
 	}
 	close() {
-		this.over = !0, clearTimeout(this.windowTimer), clearTimeout(this.timer), this.socket.close();
+		this.over = !0, clearTimeout(this.probeTimer), clearTimeout(this.timer), this.socket.close();
 	}
 	end(e) {
 		this.over || (this.close(), this.owner.ended(this, e));
@@ -6077,8 +6077,8 @@ var dv = 2, fv = 16384, pv = 8e3, mv = 3e3, hv = 5e3, gv = 2e3, _v = 3e4, vv = c
 				});
 				return;
 			case "pong":
-				if (t.value.nonce === 0n && this.window) {
-					this.window.confirm(this.heard), this.probeLater(this.window);
+				if (t.value.nonce === 0n && this.allowance) {
+					this.allowance.confirm(this.heard), this.probeLater(this.allowance);
 					return;
 				}
 				this.clock.pong(t.value, this.heard), this.owner.measured?.(this);

@@ -5,7 +5,7 @@ import { Clock } from "../engine/clock";
 import { patch } from "../engine/delta";
 import { Farewell } from "../engine/engine";
 import { Refused, Undecodable } from "../engine/outcome";
-import { probeNonce, probePause, SignalWindow } from "../engine/window";
+import { probeNonce, probePause, SignalWindow } from "../engine/congestion";
 import {
   Code, EnvelopeSchema, Push_Coding, type Call, type Envelope, type Push, type Reply, type Signal, type SignalsDropped, type Welcome,
 } from "../proto/wire";
@@ -54,8 +54,8 @@ export class Line {
   private readonly socket: Socket;
   private timer: ReturnType<typeof setTimeout> | undefined;
   private base: Uint8Array = new Uint8Array(); // of view deltas
-  private window: SignalWindow | undefined; // absent until the first signal
-  private windowTimer: ReturnType<typeof setTimeout> | undefined;
+  private allowance: SignalWindow | undefined; // absent until the first signal
+  private probeTimer: ReturnType<typeof setTimeout> | undefined;
   private over = false;
   private heard = monotonic();
   private sent = monotonic();
@@ -175,23 +175,23 @@ export class Line {
     const [size, longest] = [signal.value.length, this.welcome?.maxSignal];
     if (longest === undefined) return false;
     if (size > longest) throw new Refused(Code.BAD_REQUEST, `the signal has ${size} bytes, but the gateway allows ${longest}`);
-    this.window ??= new SignalWindow(this.clock.roundTrip() ?? 0);
-    if (!this.window.admit(size)) return false;
-    this.probeLater(this.window);
+    this.allowance ??= new SignalWindow(this.clock.roundTrip() ?? 0);
+    if (!this.allowance.admit(size)) return false;
+    this.probeLater(this.allowance);
     return this.send({ case: "signal", value: signal });
   }
 
-  private probeLater(window: SignalWindow): void {
-    if (!window.wantsProbe()) return;
-    this.windowTimer = setTimeout(() => {
-      window.probe(monotonic());
+  private probeLater(allowance: SignalWindow): void {
+    if (!allowance.wantsProbe()) return;
+    this.probeTimer = setTimeout(() => {
+      allowance.probe(monotonic());
       this.send({ case: "ping", value: { $typeName: "teahouse.v1.Ping", nonce: probeNonce } });
     }, probePause);
   }
 
   close(): void {
     this.over = true;
-    clearTimeout(this.windowTimer);
+    clearTimeout(this.probeTimer);
     clearTimeout(this.timer);
     this.socket.close();
   }
@@ -242,9 +242,9 @@ export class Line {
         this.send({ case: "pong", value: { $typeName: "teahouse.v1.Pong", nonce: body.value.nonce, timeMs: 0n } });
         return;
       case "pong":
-        if (body.value.nonce === probeNonce && this.window) {
-          this.window.confirm(this.heard);
-          this.probeLater(this.window);
+        if (body.value.nonce === probeNonce && this.allowance) {
+          this.allowance.confirm(this.heard);
+          this.probeLater(this.allowance);
           return;
         }
         this.clock.pong(body.value, this.heard);

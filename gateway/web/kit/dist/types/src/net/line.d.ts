@@ -33,8 +33,8 @@ export declare class Line {
     private readonly socket;
     private timer;
     private base;
-    private window;
-    private windowTimer;
+    private allowance;
+    private probeTimer;
     private over;
     private heard;
     private sent;
