@@ -113,7 +113,11 @@ func (b brittleTable) bid(player uint64, bid string, want game.Code) {
 	b.t.Helper()
 	request := b.request(player, "")
 	request.Move = []byte(`{"bid":` + bid + `}`)
-	b.want(b.call("table.move", tableID(1), player, 1, request), want)
+	reply := b.call("table.move", tableID(1), player, 1, request)
+	// The examination of a failed move runs beside its refusal, and can end the round first.
+	if overtaken := want == wirepb.Code_INTERNAL && reply.Code == wirepb.Code_PROMPT_GONE; !overtaken {
+		b.want(reply, want)
+	}
 }
 
 // unbubbled is a real worker for a test in simulated time. A goroutine outside the bubble makes its calls.
