@@ -27,7 +27,7 @@ var calendars = []string{
 	"node/storage/restore/restore.go", "node/shard/restore.go", "node/services/idp/traits.go", "pkg/store/gormstore/stamp.go", "node/storage/carryover/restore.go",
 	"node/services/admin/moderation.go", "pkg/store/gormstore/cases.go", "pkg/store/gormstore/search.go",
 	"gateway/edge/availability.go", "gateway/conn/access/conn.go",
-	"pkg/store/gormstore/lasting.go", "pkg/store/gormstore/takedown.go", "pkg/wire/chat/circle.go",
+	"pkg/store/gormstore/lasting.go", "pkg/store/gormstore/lastingtakedown.go", "pkg/store/gormstore/matchtalk.go", "pkg/store/gormstore/takedown.go", "pkg/wire/chat/circle.go",
 	"gateway/front/certs/certs.go", "gateway/dashboard/board.go", "gateway/dashboard/story.go", "gateway/session/family.go", "gateway/session/maintenance.go", "gateway/session/session.go",
 	"node/services/archive/links.go", "node/storage/buckets/content.go", "node/services/chat/chat.go", "node/coordinator/matches.go", "node/coordinator/members.go", "node/services/daily/daily.go", "node/coordinator/operate.go", "node/services/admin/audit.go", "node/services/admin/data.go", "node/host/connect.go",
 	"node/membership/serve.go", "node/services/people/news.go", "node/services/people/people.go", "node/services/rank/periods.go", "node/services/rank/rank.go", "node/shard/talk.go", "node/shard/spectatorchat.go", "node/coordinator/roomtalk.go",

@@ -312,7 +312,7 @@ func TestAGatewayFromBirthToFarewell(t *testing.T) {
 	}
 	play := func(move string, number uint64) {
 		t.Helper()
-		if n, err := tab.Move(patience, 1, []byte(move)); err != nil || n != number {
+		if n, err := tab.Move(patience, number, []byte(move)); err != nil || n != number {
 			t.Fatalf("move %d: %v", n, err)
 		}
 		if e, err := tab.Receive(patience); err != nil || e.Number != number || string(e.Event.GetGame()) != move {
@@ -331,7 +331,7 @@ func TestAGatewayFromBirthToFarewell(t *testing.T) {
 	if e, err := tab.Receive(patience); err != nil || e.Number != 3 {
 		t.Fatalf("received %v %v", e, err)
 	}
-	if n, err := tab.Move(patience, 1, []byte("three")); err != nil || n != 3 {
+	if n, err := tab.Move(patience, 3, []byte("three")); err != nil || n != 3 {
 		t.Fatalf("a repeated move %d: %v", n, err)
 	}
 	play("four", 4)

@@ -77,7 +77,7 @@ func TestGatewaysTakeTurns(t *testing.T) {
 	play := func() {
 		t.Helper()
 		number++
-		if n, err := tab.Move(patience, 1, []byte("move")); err != nil || n != number {
+		if n, err := tab.Move(patience, number, []byte("move")); err != nil || n != number {
 			t.Fatalf("move %d: %v", n, err)
 		}
 		if e, err := tab.Receive(patience); err != nil || e.Number != number || time.Since(e.At) > time.Minute {
