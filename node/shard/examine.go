@@ -2,7 +2,6 @@ package shard
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"math/rand/v2"
 	"slices"
@@ -15,7 +14,8 @@ import (
 )
 
 // After a refused move, the leader examines the sender's seat. It looks for a move that works, so that a player cannot fake a broken game
-// by sending one that fails.
+// by sending one that fails. It never blames an earlier move: if a game fails on a text and a number together, nothing shows which of
+// the two is junk.
 
 // finding is the result of an examination.
 type finding int
@@ -57,8 +57,7 @@ type examination struct {
 	unavailable                         bool  // a move could not be tried
 	cause                               error // the latest failure
 
-	found   finding
-	spoiler *uint32 // the seat whose stored junk has made this one stuck, or nil
+	found finding
 }
 
 func (e *examination) run() finding {
@@ -66,12 +65,6 @@ func (e *examination) run() finding {
 	variantsFail := e.failed > 0
 	accepted, failsAnyway := e.tryOwnMove()
 	harmless := accepted && !failsAnyway
-	if harmless {
-		e.spoiler = e.findSpoiler(e.move, e.seat.Listed)
-	}
-	if e.spoiler != nil {
-		return stuck
-	}
 	if e.seat.Optional {
 		return playable
 	}
@@ -110,44 +103,7 @@ func (e *examination) tryOwnMove() (accepted, failed bool) {
 	if e.try(e.move); e.open {
 		return false, true
 	}
-	return e.repeat(e.move, withNumbers(e.move, 1, 1))
-}
-
-// findSpoiler returns the seat that has sent junk, or nil. Junk is an unlisted move that lacks a number of a harmless move, and makes the
-// game fail on that move in a new hand. Only the latest suspect is tried.
-func (e *examination) findSpoiler(harmless []byte, listed []json.RawMessage) *uint32 {
-	for _, p := range e.trial.Played() {
-		isListed := slices.ContainsFunc(listed, func(m json.RawMessage) bool { return bytes.Equal(m, p.Move) })
-		if !e.trial.TakesStuck || isListed || !losesNumber(harmless, p.Move) {
-			continue
-		}
-		if accepted, failed := e.repeat(p.Move, harmless); accepted && failed {
-			return new(uint32(p.Seat))
-		}
-		break
-	}
-	return nil
-}
-
-// findSpoilerOfStep is findSpoiler for a script that fails without a move, as at the end of a phase. It takes the harmless move from the
-// seats' latest ones.
-func (e *examination) findSpoilerOfStep() *uint32 {
-	played := e.trial.Played()
-	for _, p := range played[:min(len(played), game.MaxSeats)] {
-		if !slices.ContainsFunc(played, func(other table.Played) bool { return losesNumber(p.Move, other.Move) }) {
-			continue
-		}
-		if accepted, failed := e.repeat(p.Move, withNumbers(p.Move, 1, 1)); accepted && !failed {
-			return e.findSpoiler(p.Move, nil)
-		}
-		break
-	}
-	return nil
-}
-
-// repeat is table.Trial.Repeat.
-func (e *examination) repeat(first, then []byte) (accepted, failed bool) {
-	accepted, err := e.trial.Repeat(e.caller, first, then, e.nowMS)
+	accepted, err := e.trial.Repeat(e.caller, e.move, withNumbers(e.move, 1, 1), e.nowMS)
 	if script.Costly(err) {
 		e.costly++
 	}

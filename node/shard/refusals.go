@@ -219,7 +219,6 @@ func (sc *scripts) sanction(id game.TableID, e *examination) *tablepb.Command {
 	}
 	m := e.seat.Command(e.move).GetMove()
 	switch {
-	case e.spoiler != nil:
 	case e.trial.Match:
 		return pausing(id, &tablepb.Pause{Failed: m})
 	case e.found == broken && sc.position(id) == e.trial.Base:
@@ -227,22 +226,7 @@ func (sc *scripts) sanction(id game.TableID, e *examination) *tablepb.Command {
 	case !e.trial.TakesStuck:
 		return nil
 	}
-	return sticking(id, &tablepb.Stuck{Player: m.GetPlayer(), Prompt: m.GetPrompt(), Spoiler: e.spoiler})
-}
-
-func sticking(id game.TableID, m *tablepb.Stuck) *tablepb.Command {
-	return &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Stuck{Stuck: m}}
-}
-
-// spoilerOfStep returns the seat whose stored junk makes a script fail on its pending action, or nil. In a game that lists moves, a
-// suspect may be one of those.
-func (sc *scripts) spoilerOfStep(id game.TableID, w work) *uint32 {
-	trial := sc.prepare(scriptedMove{command: &tablepb.Command{Table: uint64(id)}}).trial
-	if trial == nil || trial.Base != w.base || w.worker.Describe().Moves {
-		return nil
-	}
-	e := &examination{trial: trial, caller: caller{sc.ctx, w.worker}, nowMS: w.nowMS}
-	return e.findSpoilerOfStep()
+	return &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Stuck{Stuck: &tablepb.Stuck{Player: m.GetPlayer(), Prompt: m.GetPrompt()}}}
 }
 
 // voiding returns the command that voids a table whose game is broken.

@@ -266,16 +266,9 @@ func (sc *scripts) run(id game.TableID, l *lane) {
 	// A bot that has found no worker does not pause its match: it is retried until the leadership has moved, or tend has paused the match.
 	botFails := m.command.GetBot() != nil && w.task != nil && outcome != nil
 	pauses := w.match && failing(err) && (botFails || m.command.GetStep() != nil)
-	var spoiler *uint32
-	if outcome.GetFailed() && errors.Is(err, script.ErrException) {
-		spoiler = sc.spoilerOfStep(id, w)
-	}
 	switch {
 	case sc.ctx.Err() != nil:
 		refuse(m.item)
-	case spoiler != nil:
-		m.command = sticking(id, &tablepb.Stuck{Spoiler: spoiler})
-		sc.propose(m)
 	case w.paused && failing(err):
 		m.refuse(errPaused)
 	case pauses:

@@ -114,7 +114,7 @@ func (b brittleTable) bid(player uint64, bid string, want game.Code) {
 	request := b.request(player, "")
 	request.Move = []byte(`{"bid":` + bid + `}`)
 	reply := b.call("table.move", tableID(1), player, 1, request)
-	// The examination of a failed move runs beside its refusal, and can end the round first.
+	// The examination of a failed move runs beside its refusal, and can void the round first.
 	if overtaken := want == wirepb.Code_INTERNAL && reply.Code == wirepb.Code_PROMPT_GONE; !overtaken {
 		b.want(reply, want)
 	}
@@ -187,19 +187,26 @@ func wantBlamed(t *testing.T, rules sealedBids, w script.Worker, first, second s
 				}
 				b.lead(1)
 				time.Sleep(2 * time.Minute)
-				switch {
-				case loser != noLoser:
+				if loser == noLoser {
+					b.wantNoLoser(match)
+				} else {
 					b.wantLoser(loser)
-				case match:
-					b.wantPaused(1)
-				default:
-					time.Sleep(5 * time.Second)
-					if settled, _ := b.results.count(); settled != 0 || len(b.results.voids()) != 1 {
-						t.Errorf("%d hands settled, voids %v", settled, b.results.voids())
-					}
 				}
 			})
 		})
+	}
+}
+
+// wantNoLoser checks that a match is paused, and that a live table is voided.
+func (b brittleTable) wantNoLoser(match bool) {
+	b.t.Helper()
+	if match {
+		b.wantPaused(1)
+		return
+	}
+	time.Sleep(5 * time.Second)
+	if settled, _ := b.results.count(); settled != 0 || len(b.results.voids()) != 1 {
+		b.t.Errorf("%d hands settled, voids %v", settled, b.results.voids())
 	}
 }
 
@@ -210,12 +217,13 @@ func TestWhoIsBlamedForAFailingBid(t *testing.T) {
 		first, second string
 		loser         int
 	}{
-		{"an array is stored", sealedBids{}, `[]`, `5`, 0},
-		{"the sender of junk can still move", sealedBids{talks: true}, `"3"`, `5`, 0},
+		{"an array is stored", sealedBids{}, `[]`, `5`, noLoser},
+		{"the sender of junk can still move", sealedBids{talks: true}, `"3"`, `5`, noLoser},
 		{"the game cannot score", sealedBids{unscorable: true}, `3`, `5`, noLoser},
 		{"an array follows a number", sealedBids{}, `5`, `[]`, 1},
 		{"only this number fails", sealedBids{}, `5`, `13`, 1},
 		{"a number follows a word", sealedBids{words: true}, `"rock"`, `5`, 1},
+		{"a game of words also orders numbers", sealedBids{}, `"rock"`, `5`, noLoser},
 	} {
 		t.Run(c.name+"/Go", func(t *testing.T) { wantBlamed(t, c.game, nil, c.first, c.second, c.loser) })
 		t.Run(c.name+"/script", func(t *testing.T) { wantBlamed(t, c.game, c.game, c.first, c.second, c.loser) })
@@ -300,17 +308,17 @@ func TestStoredJunkInEachLanguage(t *testing.T) {
 			if command != nil {
 				w = realBids(t, command...)
 			}
-			wantBlamed(t, sealedBids{}, w, `"3"`, `5`, 0)
+			wantBlamed(t, sealedBids{}, w, `"3"`, `5`, noLoser)
 			wantBlamed(t, sealedBids{}, w, `5`, `"3"`, 1)
 		})
 	}
 }
 
-// The scripts compare the bids only at the end of a phase, so no move fails.
+// The scripts compare the bids only at the end of a phase, so no move fails, and nothing shows which bid is junk.
 func TestStoredJunkFailsTheEndOfAPhase(t *testing.T) {
 	for _, command := range [][]string{{"node", "testdata/bids.mjs", "phased"}, {"python3", "testdata/bids.py", "phased"}} {
 		w := realBids(t, command...)
-		for loser, bids := range [][]string{{`"9"`, `5`}, {`5`, `"9"`}} {
+		for _, bids := range [][]string{{`"9"`, `5`}, {`5`, `"9"`}} {
 			for _, match := range []bool{false, true} {
 				synctest.Test(t, func(t *testing.T) {
 					g, _ := script.New(w)
@@ -319,7 +327,7 @@ func TestStoredJunkFailsTheEndOfAPhase(t *testing.T) {
 					b.bid(1, bids[0], wirepb.Code_OK)
 					b.bid(2, bids[1], wirepb.Code_OK)
 					time.Sleep(time.Minute)
-					b.wantLoser(loser)
+					b.wantNoLoser(match)
 				})
 			}
 		}
@@ -337,8 +345,8 @@ func TestAnotherSeatsMovesHideNoStuckPlayer(t *testing.T) {
 			b.bid(1, `13`, wirepb.Code_INTERNAL)
 			b.bid(2, `5`, wirepb.Code_INTERNAL)
 			b.bid(1, `"5"`, wirepb.Code_OK)
-			time.Sleep(time.Second)
-			b.wantLoser(0)
+			time.Sleep(2 * time.Minute)
+			b.wantNoLoser(false)
 		})
 	}
 }

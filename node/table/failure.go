@@ -171,17 +171,11 @@ func (t *Table) forfeit() {
 
 // noteStuck applies a Stuck command.
 func (t *Table) noteStuck(m *tablepb.Stuck) {
-	failsOnStep := m.GetPlayer() == 0 && t.Waiting()
-	if !failsOnStep && !t.awaits(m.GetPlayer(), m.GetPrompt()) || t.handOver() {
+	if !t.awaits(m.GetPlayer(), m.GetPrompt()) || t.handOver() {
 		return
 	}
 	t.cmd.out.changed = true
-	if m.Spoiler == nil {
-		t.seats[t.seats.index(game.PlayerID(m.GetPlayer()))].part.stuck = m.GetPrompt()
-		return
-	}
-	t.resume()
-	t.cutHandShort(game.ByForfeit, int(m.GetSpoiler()))
+	t.seats[t.seats.index(game.PlayerID(m.GetPlayer()))].part.stuck = m.GetPrompt()
 }
 
 // HasStuckPlayer reports whether the table still waits for the prompt of a Stuck command.

@@ -182,14 +182,14 @@ func TestWhoForfeitsIfAGoGameFails(t *testing.T) {
 func TestStuckCommandConcernsOnePrompt(t *testing.T) {
 	r := fixture{scores: []int64{10, 0}}.open(t, versions.TrueResults.Level(), &linkpb.CreateTable{Hands: 1})
 	seat := r.table.Message().Seats[0]
-	stuck := func(prompt uint64, spoiler *uint32) {
-		r.apply(&tablepb.Command{Body: &tablepb.Command_Stuck{Stuck: &tablepb.Stuck{Player: seat.Player, Prompt: prompt, Spoiler: spoiler}}})
+	stuck := func(prompt uint64) {
+		r.apply(&tablepb.Command{Body: &tablepb.Command_Stuck{Stuck: &tablepb.Stuck{Player: seat.Player, Prompt: prompt}}})
 	}
-	stuck(seat.Prompt.Number+1, new(uint32(1)))
-	if r.table.Over() {
-		t.Fatal("a finding about another prompt has ended the round")
+	stuck(seat.Prompt.Number + 1)
+	if r.table.HasStuckPlayer() {
+		t.Fatal("a finding about another prompt has been accepted")
 	}
-	stuck(seat.Prompt.Number, nil)
+	stuck(seat.Prompt.Number)
 	if !r.table.HasStuckPlayer() {
 		t.Fatal("the player is not stuck")
 	}

@@ -1409,13 +1409,11 @@ func (x *End) GetFault() []byte {
 	return nil
 }
 
-// Stuck says that the game fails on every move that the leader can think of for a player's prompt. With a spoiler and
-// without a player, it says that a script fails on its pending action.
+// Stuck says that the game fails on every move that the leader can think of for a player's prompt.
 type Stuck struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Player        uint64                 `protobuf:"varint,1,opt,name=player,proto3" json:"player,omitempty"`
 	Prompt        uint64                 `protobuf:"varint,2,opt,name=prompt,proto3" json:"prompt,omitempty"`
-	Spoiler       *uint32                `protobuf:"varint,3,opt,name=spoiler,proto3,oneof" json:"spoiler,omitempty"` // the seat whose stored junk is the cause, and which forfeits; absent = no seat is to blame
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1460,13 +1458,6 @@ func (x *Stuck) GetPlayer() uint64 {
 func (x *Stuck) GetPrompt() uint64 {
 	if x != nil {
 		return x.Prompt
-	}
-	return 0
-}
-
-func (x *Stuck) GetSpoiler() uint32 {
-	if x != nil && x.Spoiler != nil {
-		return *x.Spoiler
 	}
 	return 0
 }
@@ -6908,13 +6899,10 @@ const file_node_table_tablepb_table_proto_rawDesc = "" +
 	"\x06loaded\x18\a \x01(\bR\x06loaded\"3\n" +
 	"\x03End\x12\x16\n" +
 	"\x06reason\x18\x01 \x01(\tR\x06reason\x12\x14\n" +
-	"\x05fault\x18\x02 \x01(\fR\x05fault\"b\n" +
+	"\x05fault\x18\x02 \x01(\fR\x05fault\"7\n" +
 	"\x05Stuck\x12\x16\n" +
 	"\x06player\x18\x01 \x01(\x04R\x06player\x12\x16\n" +
-	"\x06prompt\x18\x02 \x01(\x04R\x06prompt\x12\x1d\n" +
-	"\aspoiler\x18\x03 \x01(\rH\x00R\aspoiler\x88\x01\x01B\n" +
-	"\n" +
-	"\b_spoiler\"\x83\x01\n" +
+	"\x06prompt\x18\x02 \x01(\x04R\x06prompt\"\x83\x01\n" +
 	"\x05Pause\x12\x12\n" +
 	"\x04over\x18\x01 \x01(\bR\x04over\x12/\n" +
 	"\x06failed\x18\x02 \x01(\v2\x17.teahouse.table.v1.MoveR\x06failed\x125\n" +
@@ -7728,7 +7716,6 @@ func file_node_table_tablepb_table_proto_init() {
 		(*Transfer_Load)(nil),
 		(*Transfer_Finish)(nil),
 	}
-	file_node_table_tablepb_table_proto_msgTypes[11].OneofWrappers = []any{}
 	file_node_table_tablepb_table_proto_msgTypes[34].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
