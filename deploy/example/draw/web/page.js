@@ -67,6 +67,7 @@ function show() {
     const marks = [seat === table.seat && "you", seat === view.drawer && "draws", view.solved.includes(seat) && "has the word"].filter(Boolean);
     return item(`${name}: ${total}${marks.length > 0 ? ` (${marks.join(", ")})` : ""}`);
   }));
+  byId("players").append(...(table.bystanders ?? []).map(({ name, total }) => item(`${name}: ${total} (waits)`)));
   byId("wrong").replaceChildren(...view.wrong.map(({ seat, text }) => item(`${table.seats[seat]?.name}: ${text}`)));
 }
 
