@@ -51,6 +51,9 @@ export function late(known: Promise<unknown>, load: () => Promise<Client>): Clie
     get state() {
       return client?.state ?? state;
     },
+    get seen() {
+      return client?.seen;
+    },
     subscribe(run: (s: ClientState) => void) {
       runs.add(run);
       run(state);

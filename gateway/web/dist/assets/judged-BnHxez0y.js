@@ -1,0 +1,1 @@
+export{r as judge}from"./Replay-Bb0pO_oL.js";

@@ -1,1 +1,0 @@
-export{r as judge}from"./Replay-DQ18pelH.js";
