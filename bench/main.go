@@ -5,7 +5,7 @@
 //	go run ./bench failover    kill a node repeatedly under load
 //	go run ./bench play        play in this terminal
 //
-// The exit status is 0 only if every check passed.
+// The exit status is 0 only if the command ran to its end and every check passed.
 package main
 
 import (

@@ -92,8 +92,6 @@ func (o *outputs) jsonFlag(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&o.json, "json", "", "write the result to `FILE` as JSON, which bench report and bench compare can read")
 }
 
-var errInterrupted = errors.New("interrupted; the result covers the run up to that point")
-
 // showRuns prints the result of a series of runs and writes it to file, if set, even if Ctrl-C or err cut the series short.
 func showRuns(cmd *cobra.Command, result interface{ Print(io.Writer) error }, runs int, file string, err error) error {
 	if cmd.Context().Err() != nil {

@@ -25,8 +25,8 @@ func Root(p *process.Process) *cobra.Command {
 	root := &cobra.Command{
 		Use: "bench", Short: "Load-test, fault-test and play on a Teahouse cluster",
 		Long: `Load-tests a Teahouse cluster, injects faults, runs benchmarks, and checks the rules engine against recorded hands.
-The exit status is 0 only if every check passed. The first Ctrl-C stops the run and prints its result;
-a second Ctrl-C exits immediately.`,
+The exit status is 0 only if the command ran to its end and every check passed. The first Ctrl-C or SIGTERM
+stops the run and prints its result; a second one exits immediately.`,
 		Example: fmt.Sprintf("  %[1]s swarm --players 200 --duration 30s\n  %[1]s failover\n  %[1]s play", invocation.Bench()),
 	}
 	root.SetOut(process.Output{})
@@ -34,8 +34,9 @@ a second Ctrl-C exits immediately.`,
 	cli.Group(root, "Results and capacity planning", reportCommand(), compareCommand(), planCommand())
 	cli.Group(root, "Fault injection", failoverCommand(p), chaosCommand(p), restartCommand(), reconnectCommand(),
 		attackCommand(p), simulateCommand(), logsCommand())
-	cli.Group(root, "Component benchmarks", echoCommand(), echoServerCommand(), relayCommand(), edgeCommand(), idleCommand(), objectsCommand())
-	cli.Group(root, "Games and rules", playCommand(), botsCommand(), filter(fairCommand()), explainCommand(), rulesCommand(),
+	cli.Group(root, "Component benchmarks", echoCommand(), openEnded(echoServerCommand()), openEnded(relayCommand()),
+		edgeCommand(), idleCommand(), objectsCommand())
+	cli.Group(root, "Games and rules", openEnded(playCommand()), botsCommand(), filter(fairCommand()), explainCommand(), rulesCommand(),
 		filter(&cobra.Command{
 			Use: "hand", Short: "Evaluate hands from standard input, one JSON line each", Args: cobra.NoArgs,
 			RunE: func(cmd *cobra.Command, _ []string) error {
@@ -53,6 +54,7 @@ a second Ctrl-C exits immediately.`,
 		measurement.PreRunE = func(cmd *cobra.Command, args []string) error {
 			return errors.Join(aboveZero(cmd), checkOutputs(cmd, args))
 		}
+		failIfInterrupted(p, measurement)
 		count := 0
 		measurement.Flags().VisitAll(func(f *pflag.Flag) {
 			count++

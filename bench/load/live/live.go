@@ -16,6 +16,7 @@ import (
 	"io"
 	"os"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -115,6 +116,12 @@ type said string
 // over ends the view.
 type over struct{}
 
+// interrupted belongs to the process, as its terminal does.
+var interrupted atomic.Bool
+
+// Interrupted reports whether the user has pressed Ctrl-C in a view that has closed. The terminal sends no signal while a view is shown.
+func Interrupted() bool { return interrupted.Load() }
+
 // Run calls play and shows the view until it returns. The first Ctrl-C calls stop.
 func (v *View) Run(stop func(), play func() error) error {
 	if v == nil {
@@ -138,6 +145,7 @@ func (v *View) Run(stop func(), play func() error) error {
 	if v.model.abandoned {
 		os.Exit(process.Interrupted)
 	}
+	interrupted.Store(v.model.stopping)
 	if failed != nil { // the terminal has failed, so stop the run
 		v.model.stop()
 		failed = fmt.Errorf("terminal: %w", failed)

@@ -35,6 +35,9 @@ func TestChild(t *testing.T) {
 		}
 		return nil
 	})
+	if !Interrupted() {
+		t.Error("Ctrl-C does not count as an interruption")
+	}
 	fmt.Println("SUMMARY", err)
 }
 

@@ -59,10 +59,10 @@ start_swarm() {
 
 swarm_has_begun() { grep -qE 'left +[0-9]+ players +[1-9][0-9]* tables' "$log/swarm.log" || ! kill -0 "$swarm"; }
 
-# audit has the swarm finish its open hands, and checks its verdict.
+# audit has the swarm finish its open hands, and checks its verdict. An interrupted swarm without a finding exits with 130.
 audit() {
   kill -TERM "$swarm" || true
-  wait "$swarm" && grep -qE '^audit +clean$' "$log/swarm.txt" || fail "the swarm: $(tail -n 5 "$log/swarm.log"; cat "$log/swarm.txt")"
+  { wait "$swarm" || (($? == 130)); } && grep -qE '^audit +clean$' "$log/swarm.txt" || fail "the swarm: $(tail -n 5 "$log/swarm.log"; cat "$log/swarm.txt")"
   echo "     $scenario: audit clean; $(grep -m1 '^longest wait' "$log/swarm.txt" | tr -s ' ')" >&3
 }
 

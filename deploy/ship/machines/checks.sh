@@ -57,9 +57,10 @@ start_swarm() {
   eventually grep -qE 'left .* [1-9][0-9]* moves/s' "$log/swarm"
 }
 
-# stop_swarm lets the players finish their rounds, and fails unless the audit is clean.
+# stop_swarm lets the players finish their rounds, and fails unless the audit is clean. An interrupted swarm without a finding
+# exits with 130.
 stop_swarm() {
   kill -INT "$swarm"
-  wait "$swarm" && grep -q '^audit  *clean' "$log/swarm" || { tail -n 40 "$log/swarm"; return 1; }
+  { wait "$swarm" || (($? == 130)); } && grep -q '^audit  *clean' "$log/swarm" || { tail -n 40 "$log/swarm"; return 1; }
   grep -E '^(moves|longest wait|connections|audit)' "$log/swarm" | cut -c1-160
 }

@@ -192,7 +192,11 @@ test("two browsers, a Node.js client and a JSON client play the quiz, and a swar
     await expect.poll(async () => (await hands()).length, { timeout: 600_000 }).toBeGreaterThan(before + 52); // two more rounds each
     swarm.child.kill("SIGINT"); // it finishes its rounds and audits them
   };
-  const [{ stdout }] = await Promise.all([swarm, killDuringPlay()]); // rejects unless every check passes
+  const audited = swarm.catch((error: { code: number; stdout: string }) => {
+    if (error.code !== 130) throw error; // the status of an interrupted swarm that has passed every check
+    return error;
+  });
+  const [{ stdout }] = await Promise.all([audited, killDuringPlay()]);
   expect(stdout).not.toMatch(/not audited.*replay/);
   expect(Math.max(...(await hands()).map((hand) => hand.players.length))).toBe(12);
 });
