@@ -67,6 +67,18 @@ func (c *child) pid() int {
 	return c.run.pid()
 }
 
+// stopped reports whether the child is down after a graceful shutdown, rather than a crash or a kill.
+func (c *child) stopped() bool {
+	r := c.run
+	if r == nil || c.condition() != down || r.err != nil {
+		return false
+	}
+	if r.pid() != r.cmd.Process.Pid { // the successor of a hot restart is not the supervisor's child, so its exit status is unknown
+		return r.endSignal == syscall.SIGTERM || r.endSignal == syscall.SIGINT
+	}
+	return r.cmd.ProcessState.Success()
+}
+
 func closed(c <-chan struct{}) bool {
 	select {
 	case <-c:

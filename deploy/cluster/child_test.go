@@ -416,3 +416,26 @@ func TestRefusalsCrossTheWire(t *testing.T) {
 		}
 	}
 }
+
+func TestGracefulStopIsNoCrash(t *testing.T) {
+	t.Parallel()
+	f := newFake(t, Config{})
+	f.startAll()
+	f.mu.Lock()
+	graceful, _ := f.findLocked("node-1")
+	graceful.run.stdin.Close()
+	f.mu.Unlock()
+	if err := f.Kill("node-2", syscall.SIGTERM); err != nil { // a fake child dies of the signal, without shutting down
+		t.Fatal(err)
+	}
+	f.is("node-1", down)
+	f.is("node-2", down)
+	var list strings.Builder
+	f.State().Print(&list)
+	words := strings.Join(strings.Fields(list.String()), " ")
+	for _, want := range []string{"node-1 stopped", "node-2 down", "node-3 pid"} {
+		if !strings.Contains(words, want) {
+			t.Errorf("no %q in\n%s", want, &list)
+		}
+	}
+}

@@ -62,10 +62,8 @@ func (s State) Unhealthy(ctx context.Context) string {
 		case p.Role == roleGateway && p.Runs() && s.hangs(ctx, p):
 			return p.Name + " is unreachable"
 		case p.Role != roleNode || ok, p.PID == 0 && spared(p.Name, statuses):
-		case p.PID == 0:
-			return p.Name + " is down"
-		case p.Ending:
-			return p.Name + " is shutting down"
+		case !p.Runs():
+			return p.Name + " is " + p.Absence()
 		default:
 			return p.Name + " is unreachable"
 		}

@@ -41,14 +41,26 @@ type State struct {
 // Process is one child.
 type Process struct {
 	Name      string            `json:"name"`
-	Role      string            `json:"role"`             // database, registry, redis, node or gateway
-	PID       int               `json:"pid"`              // 0 = not running
-	Ending    bool              `json:"ending,omitempty"` // signalled to stop, failed to start, or dead but not yet reaped
-	Addresses map[string]string `json:"addresses"`        // by purpose: client, link, status, admin, registry, mysql, redis
+	Role      string            `json:"role"`              // database, registry, redis, node or gateway
+	PID       int               `json:"pid"`               // 0 = not running
+	Ending    bool              `json:"ending,omitempty"`  // signalled to stop, failed to start, or dead but not yet reaped
+	Stopped   bool              `json:"stopped,omitempty"` // not running, after a graceful shutdown
+	Addresses map[string]string `json:"addresses"`         // by purpose: client, link, status, admin, registry, mysql, redis
 }
 
 // Runs reports whether the process runs and is not ending.
 func (p Process) Runs() bool { return p.PID != 0 && !p.Ending }
+
+// Absence says why a process does not run, in words that follow "is".
+func (p Process) Absence() string {
+	switch {
+	case p.PID != 0:
+		return "shutting down"
+	case p.Stopped:
+		return "stopped"
+	}
+	return "down"
+}
 
 // maxStateFile is far above the state of a cluster with all the processes that it may have.
 const maxStateFile = 1 << 20

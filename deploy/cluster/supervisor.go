@@ -425,7 +425,7 @@ func (s *Supervisor) stateLocked() State {
 	}
 	for _, c := range s.children {
 		state.Processes = append(state.Processes, Process{
-			Name: c.name, Role: c.role, PID: c.pid(), Ending: c.condition() == ending, Addresses: c.addresses,
+			Name: c.name, Role: c.role, PID: c.pid(), Ending: c.condition() == ending, Stopped: c.stopped(), Addresses: c.addresses,
 		})
 	}
 	return state

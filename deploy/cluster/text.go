@@ -38,7 +38,7 @@ func redactDSN(dsn string) string {
 func (s State) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 2, 8, 2, ' ', 0)
 	for _, p := range s.Processes {
-		pid := "down"
+		pid := p.Absence()
 		if p.PID != 0 {
 			pid = fmt.Sprintf("pid %d", p.PID)
 		}

@@ -216,7 +216,7 @@ func psCommand(state *string) *cobra.Command {
 func stoppedGateways(s cluster.State) (warnings []string) {
 	for _, p := range s.Processes {
 		if p.Role == peer.RoleGateway && !p.Runs() {
-			warnings = append(warnings, p.Name+" is down")
+			warnings = append(warnings, p.Name+" is "+p.Absence())
 		}
 	}
 	return warnings

@@ -56,7 +56,8 @@ func TestNodesGetTheirFlags(t *testing.T) {
 
 func TestStoppedGatewayIsAWarning(t *testing.T) {
 	s := cluster.State{Processes: []cluster.Process{{Name: "a", Role: "gateway", PID: 1}, {Name: "b", Role: "gateway"}, {Name: "c", Role: "node"}}}
-	if got := stoppedGateways(s); len(got) != 1 || got[0] != "b is down" {
+	s.Processes = append(s.Processes, cluster.Process{Name: "d", Role: "gateway", Stopped: true})
+	if got := strings.Join(stoppedGateways(s), ", "); got != "b is down, d is stopped" {
 		t.Errorf("%q", got)
 	}
 }

@@ -70,11 +70,12 @@ func (t Target) Visible() bool { return t.State != "" || len(t.Status) > 0 }
 
 // Look is a sample of one process.
 type Look struct {
-	Key  string // the process id or, without a state file, the status URL
-	Name string
-	Addr string        // status address; only without a state file
-	Role string        // node or gateway
-	CPU  time.Duration // CPU time since it started
+	Key   string // the process id or, without a state file, the status URL
+	Name  string
+	Addr  string        // status address; only without a state file
+	State string        // the state file that lists the process; "" = none
+	Role  string        // node or gateway
+	CPU   time.Duration // CPU time since it started
 	// Memory is the resident size in bytes. Stopped reports a process paused as by SIGSTOP, and needs a state file.
 	Memory  uint64
 	Stopped bool
@@ -104,7 +105,7 @@ func (t Target) Look(ctx context.Context) (all []Look) {
 		if p.PID == 0 || err != nil {
 			continue
 		}
-		all = append(all, Look{Key: fmt.Sprint(p.PID), Name: p.Name, Role: p.Role, CPU: took, Node: statuses[p.Name]})
+		all = append(all, Look{Key: fmt.Sprint(p.PID), Name: p.Name, State: t.State, Role: p.Role, CPU: took, Node: statuses[p.Name]})
 	}
 	return all
 }
@@ -127,7 +128,9 @@ func (t Target) CPU(ctx context.Context) (all []Look) {
 	for _, p := range state.Processes {
 		if took, err := cpu.Process(p.PID); p.PID != 0 && err == nil {
 			memory, _ := cpu.Memory(p.PID) // fails if the process has just exited
-			all = append(all, Look{Key: fmt.Sprint(p.PID), Name: p.Name, Role: p.Role, CPU: took, Memory: memory, Stopped: cpu.Stopped(p.PID)})
+			all = append(all, Look{
+				Key: fmt.Sprint(p.PID), Name: p.Name, State: t.State, Role: p.Role, CPU: took, Memory: memory, Stopped: cpu.Stopped(p.PID),
+			})
 		}
 	}
 	return all

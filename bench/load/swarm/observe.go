@@ -251,9 +251,8 @@ func groupNames(groups []uint32) string {
 // watchProcesses returns a function that marks on the timeline which processes have stopped, stalled or returned.
 func watchProcesses(to *report.Recorder) func([]target.Look) {
 	type process struct {
-		key     string
-		stopped bool
-		gone    bool
+		last target.Look
+		gone bool
 	}
 	var known map[string]*process
 	before := time.Time{} // time of the previous poll; faults are marked at this time, so that they precede the elections they caused
@@ -269,26 +268,26 @@ func watchProcesses(to *report.Recorder) func([]target.Look) {
 			p := known[l.Name]
 			switch {
 			case p == nil:
-				known[l.Name] = &process{key: l.Key, stopped: l.Stopped}
+				known[l.Name] = &process{last: l}
 				if !first {
 					to.Mark(now, report.Back, l.Name+" joined")
 				}
 				continue
 			case p.gone:
 				to.Mark(now, report.Back, l.Name+" is up again")
-			case p.key != l.Key:
+			case p.last.Key != l.Key:
 				to.Mark(before, report.Fault, l.Name+" restarted")
-			case l.Stopped && !p.stopped:
+			case l.Stopped && !p.last.Stopped:
 				to.Mark(before, report.Fault, l.Name+report.Stalled)
-			case !l.Stopped && p.stopped:
+			case !l.Stopped && p.last.Stopped:
 				to.Mark(now, report.Back, l.Name+report.Resumed)
 			}
-			*p = process{key: l.Key, stopped: l.Stopped}
+			*p = process{last: l}
 		}
 		for _, name := range slices.Sorted(maps.Keys(known)) {
 			if p := known[name]; !here[name] && !p.gone {
 				p.gone = true
-				to.Mark(before, report.Fault, name+" is down")
+				to.Mark(before, report.Fault, name+" "+p.last.Fate(looks))
 			}
 		}
 	}

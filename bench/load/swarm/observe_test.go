@@ -33,7 +33,7 @@ func TestWatchProcesses(t *testing.T) {
 	slices.Sort(got) // several have the same time
 	want := []string{
 		"back: node-1 resumed", "back: node-2 is up again", "back: node-3 joined",
-		"fault: node-1 stalled", "fault: node-2 is down", "fault: node-2 restarted",
+		"fault: node-1 stalled", "fault: node-2 restarted", "fault: node-2 stopped answering",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("%q", got)
