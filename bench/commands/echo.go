@@ -45,13 +45,7 @@ to "bench echo-server" or another echo server.`,
 			if err != nil {
 				return err
 			}
-			if err := errors.Join(r.Print(cmd.OutOrStdout()), report.WriteJSON(file, r)); err != nil {
-				return err
-			}
-			if r.Unanswered > 0 {
-				return fmt.Errorf("%d messages were not echoed", r.Unanswered)
-			}
-			return nil
+			return errors.Join(r.Print(cmd.OutOrStdout()), report.WriteJSON(file, r), checkEchoes(r.RoundTrips, r.Unanswered))
 		},
 	}
 	flags := cmd.Flags()
@@ -65,6 +59,17 @@ to "bench echo-server" or another echo server.`,
 	flags.Float64Var(&load.Rate, "rate", 0, "total messages per second (open loop; latency counts from the scheduled send time); 0 = closed loop")
 	flags.StringVar(&file, "json", "", "write the result to this file as JSON")
 	return cmd
+}
+
+// checkEchoes fails a run that has lost a message, or has measured none.
+func checkEchoes(roundTrips, unanswered int) error {
+	switch {
+	case unanswered > 0:
+		return fmt.Errorf("%d messages were not echoed", unanswered)
+	case roundTrips == 0:
+		return errors.New("no message was echoed in the measured time; raise --rate, or measure for longer")
+	}
+	return nil
 }
 
 func echoServerCommand() *cobra.Command {

@@ -20,6 +20,9 @@ func idleCommand() *cobra.Command {
 		Long: `For each transport, starts a gateway and logs in idle clients. Reports the gateway's memory per client (live heap and stacks
 after garbage collection, and resident memory before it) and the share of one CPU core that all their heartbeats use.`,
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
+			if cfg.Duration < 10*time.Second {
+				return errors.New("--duration must be at least 10s, the time in which each client has one heartbeat")
+			}
 			cfg.Began = func(what string) { fmt.Fprintln(os.Stderr, what) }
 			if cfg.Executable, err = os.Executable(); err != nil {
 				return err

@@ -44,7 +44,7 @@ func logsCommand() *cobra.Command {
 			if !r.Clean() {
 				return errBroken
 			}
-			return nil
+			return r.Unchecked()
 		},
 	}
 	flags := cmd.Flags()

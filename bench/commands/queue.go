@@ -40,14 +40,14 @@ func queueCommand(p *process.Process) *cobra.Command {
 			if err := view.Run(b.Stop, func() (err error) { sum, err = b.Run(ctx); return err }); err != nil {
 				return err
 			}
-			sum.Run = run
+			sum.Run, sum.StoppedEarly = run, interrupted(cmd)
 			if err := errors.Join(sum.Print(cmd.OutOrStdout()), out.write(queueResult(sum))); err != nil {
 				return err
 			}
 			if !sum.Held() {
 				return errBroken
 			}
-			return nil
+			return sum.Incomplete()
 		},
 	}
 	flags := cmd.Flags()

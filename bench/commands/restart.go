@@ -33,13 +33,7 @@ is lost or duplicated. The nodes must run with --echo.`,
 			if err != nil {
 				return err
 			}
-			if err := errors.Join(r.Print(cmd.OutOrStdout()), report.WriteJSON(file, r)); err != nil {
-				return err
-			}
-			if r.Unanswered > 0 {
-				return fmt.Errorf("%d messages were not echoed", r.Unanswered)
-			}
-			return nil
+			return errors.Join(r.Print(cmd.OutOrStdout()), report.WriteJSON(file, r), checkEchoes(r.RoundTrips, r.Unanswered))
 		},
 	}
 	flags := cmd.Flags()

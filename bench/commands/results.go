@@ -156,6 +156,8 @@ func queueResult(s queue.Summary) result {
 	}
 	if !p.Held {
 		p.Verdict = fmt.Sprintf("%d stuck, %+v", s.Stuck, s.Tickets.Audit)
+	} else if err := s.Incomplete(); err != nil {
+		p.Held, p.Verdict = false, "Incomplete: "+err.Error()
 	}
 	tickets := page.Table{Title: "Ticket outcomes", Rows: [][]string{
 		{"Matched", fmt.Sprint(s.Tickets.Matched)}, {"Cancelled", fmt.Sprint(s.Tickets.Cancelled)}, {"Ended by the cluster", fmt.Sprint(s.Tickets.Ended)},
@@ -171,7 +173,8 @@ func queueResult(s queue.Summary) result {
 	p.Tables = []page.Table{tickets, refused}
 	figures := all.Measured()
 	delete(figures, "turns_lost")
-	return result{raw: s, page: p, figures: figures, load: report.Load{Players: s.Players, Seconds: s.DurationS}}
+	doubts := report.Doubts{Unplayed: s.Incomplete()}
+	return result{raw: s, page: p, figures: figures, doubts: doubts, load: report.Load{Players: s.Players, Seconds: s.DurationS}}
 }
 
 // chaosResult returns the swarm's result, extended by a row for each step of the plan.

@@ -43,7 +43,7 @@ func TestSavedResultKeepsItsFailedThresholds(t *testing.T) {
 func TestThresholdNeedsARecordedFigure(t *testing.T) {
 	const (
 		swarm    = `"duration_s": 30, "hands_finished": 5, "moves_acked": 9, "longest_gap_ms": 3, "audit": {}, "prompts_unreachable": 0, "disconnects": 0`
-		queue    = `"duration_s": 30, "commands": 9, "tickets": {}, "disconnects": 0`
+		queue    = `"duration_s": 30, "commands": 9, "tickets": {"tickets": 4}, "disconnects": 0`
 		release7 = `"timeline": {"points": [{"cluster_wait_ms": 0}]}` // from that release on, a result omits some figures of zero
 	)
 	for _, c := range []struct{ saved, holds, fails string }{

@@ -94,7 +94,7 @@ var flagGroups = []process.FlagGroup{
 // The measurements would otherwise silently use their default.
 func aboveZero(cmd *cobra.Command) (err error) {
 	cmd.Flags().Visit(func(f *pflag.Flag) {
-		numeric := f.Value.Type() == "int" || f.Value.Type() == "duration"
+		numeric := f.Value.Type() == "int" || f.Value.Type() == "int64" || f.Value.Type() == "duration"
 		value := strings.TrimRight(f.Value.String(), "hmsuµn.")
 		if numeric && f.DefValue != "0" && f.DefValue != "0s" && !strings.Contains(f.Usage, "0 = ") && (value == "0" || strings.HasPrefix(value, "-")) {
 			err = fmt.Errorf("--%s %s: must be greater than zero", f.Name, f.Value)

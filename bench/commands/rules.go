@@ -1,6 +1,8 @@
 package commands
 
 import (
+	"io"
+
 	"github.com/spf13/cobra"
 
 	"teahouse/bench/games/rules"
@@ -28,6 +30,9 @@ of the offending option.`,
 				cfg.Game = args[0]
 			}
 			if file != "" {
+				if err := rules.Print(io.Discard, cfg); err != nil { // an invalid rule set must fail here too
+					return err
+				}
 				g, err := rules.Find(cfg.Game)
 				if err != nil {
 					return err

@@ -67,8 +67,10 @@ Without --state, the command starts and stops its own cluster on free ports of 1
 			case err != nil:
 			case r.Swarm.Disconnects > 0:
 				err = fmt.Errorf("%d connections were lost; audit: %v", r.Swarm.Disconnects, r.Swarm.Audit)
-			case !r.Held():
+			case !r.Swarm.Audit.Clean():
 				err = errBroken
+			default:
+				err = r.Unchecked(cfg.Kill)
 			}
 			return err
 		},

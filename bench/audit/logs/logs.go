@@ -71,6 +71,20 @@ func (r Report) Clean() bool {
 	})
 }
 
+// Unchecked returns an error if the report is clean only because there was nothing to check.
+func (r Report) Unchecked() error {
+	compared := slices.ContainsFunc(r.Groups, func(g Group) bool { return g.Compared > 0 })
+	switch {
+	case r.Moves.Found > 0:
+	case r.Moves.Acknowledged > 0:
+		return errors.New("no move was checked, because the logs were compacted; run the cluster with --keep-log 1000000")
+	case !compared:
+		return errors.New("nothing was compared, because no two replicas hold the same entry; " +
+			"run a cluster of several nodes with --keep-log 1000000, or look for a swarm's moves with --moves")
+	}
+	return nil
+}
+
 // maxNotes limits the notes of a Report, but not its counts.
 const maxNotes = 20
 

@@ -18,6 +18,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"teahouse/bench/harness/greet"
@@ -142,15 +143,18 @@ func (c Config) find(ctx context.Context) (addr string, state cluster.State, err
 	return addr, state, nil
 }
 
-// notAudited lists the checks that this configuration does not allow.
-func (c Config) notAudited() []string {
-	switch {
-	case c.State != "":
-		return []string{}
-	case len(c.Status) > 0:
-		return []string{"descriptors of nodes and gateways (need the state file of a local cluster)"}
+// notAudited lists the checks that this configuration does not allow, given the processes that were sampled.
+func (c Config) notAudited(sampled []usage) []string {
+	all := []string{}
+	for _, role := range []string{"nodes", "gateways"} {
+		if !slices.ContainsFunc(sampled, func(u usage) bool { return u.name == role }) {
+			all = append(all, "resource leaks in "+role+" (needs --status URL,…)")
+		}
 	}
-	return []string{"resource leaks in nodes and gateways (needs --status URL,…)"}
+	if c.State == "" && len(c.Status) > 0 {
+		all = append(all, "descriptors of nodes and gateways (need the state file of a local cluster)")
+	}
+	return all
 }
 
 // Run executes the test. An error means that it could not be completed.
@@ -193,7 +197,7 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 		return Result{}, err
 	}
 	r := Result{Times: cfg.Times, TookMS: took.Seconds() * 1000 / float64(cfg.Times), LongestOutageMS: longest.Seconds() * 1000}
-	r.NotAudited = cfg.notAudited()
+	r.NotAudited = cfg.notAudited(before)
 	r.Resumes, r.Switches, r.Wrong = v.counts()
 	r.Resumes, r.Switches, r.Wrong = r.Resumes-resumes, r.Switches-switches, r.Wrong-wrong
 	for i, p := range before {

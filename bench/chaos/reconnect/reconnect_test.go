@@ -66,3 +66,10 @@ func TestResumesUnasked(t *testing.T) {
 		t.Error("an old resume counts for the next cut")
 	}
 }
+
+func TestRoleWithoutStatusIsNotAudited(t *testing.T) {
+	got := Config{Status: []string{"a node"}}.notAudited([]usage{{name: "nodes"}, {name: "client"}})
+	if len(got) != 2 || got[0] != "resource leaks in gateways (needs --status URL,…)" {
+		t.Errorf("%q", got)
+	}
+}

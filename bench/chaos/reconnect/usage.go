@@ -134,8 +134,6 @@ func all(ctx context.Context, state cluster.State) ([]usage, error) {
 		return nil, err
 	}
 	client := usage{"client", Usage{own.Goroutines, n, own.HeapBytes}}
-	if len(state.Processes) == 0 {
-		return []usage{client}, nil
-	}
-	return []usage{*sums["node"], *sums["gateway"], client}, nil
+	sampled := []usage{*sums["node"], *sums["gateway"], client}
+	return slices.DeleteFunc(sampled, func(u usage) bool { return u.Goroutines == 0 }), nil // a role without a status endpoint
 }

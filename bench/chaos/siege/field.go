@@ -56,6 +56,9 @@ func survey(ctx context.Context, cfg Config) (*field, error) {
 		return nil, err
 	}
 	if cfg.State == "" {
+		if err := t.Unanswered(ctx); err != nil {
+			return nil, err
+		}
 		for _, l := range t.Look(ctx) {
 			door := inner
 			if l.Role == "gateway" {

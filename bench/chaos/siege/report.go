@@ -1,6 +1,7 @@
 package siege
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"maps"
@@ -48,11 +49,22 @@ func (r Report) Broken() (all []string) {
 		if p.Disconnects > 0 {
 			all = append(all, fmt.Sprintf("honest players %s lost %d connections", p.when, p.Disconnects))
 		}
-		if p.HandsFinished == 0 {
-			all = append(all, "honest players "+p.when+" finished no hand")
+		if p.HandsFinished == 0 || p.MovesAcked == 0 {
+			all = append(all, "honest players "+p.when+" played no hand to its end")
 		}
 	}
 	return all
+}
+
+// omitted returns an error if one of the attacks that were chosen by name has not run.
+func (r Report) omitted(chosen []string) error {
+	for _, name := range chosen {
+		if !slices.ContainsFunc(r.Attacks, func(a Result) bool { return a.Attack == name }) {
+			return fmt.Errorf("siege: %s could not run (%s); pass the --state of a cluster with that listener, or leave the attack out of --only",
+				name, strings.Join(r.NotAttacked, "; "))
+		}
+	}
+	return nil
 }
 
 // Print writes the table of attacks and their effect on the legitimate players.
@@ -68,7 +80,7 @@ func (r Report) Print(out io.Writer) error {
 		if len(a.Broken) > 0 {
 			verdict = "BROKEN"
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", a.Attack, a.Expected, strings.Join(seen, ", "), strings.Join(a.Unchanged, ", "), verdict)
+		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\n", a.Attack, a.Expected, strings.Join(seen, ", "), cmp.Or(strings.Join(a.Unchanged, ", "), "not checked"), verdict)
 	}
 	if err := w.Flush(); err != nil {
 		return err

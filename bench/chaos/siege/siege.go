@@ -106,8 +106,10 @@ func Run(ctx context.Context, cfg Config) (r Report, err error) {
 		}
 		return nil
 	})
-	err = both.Wait()
-	return r, err
+	if err := both.Wait(); err != nil {
+		return r, err
+	}
+	return r, r.omitted(cfg.Only)
 }
 
 // forever is the duration of the swarm under attack; it is stopped long before.
@@ -168,6 +170,9 @@ func (f *field) storm(ctx context.Context, cfg Config, door string, all []trial)
 // try runs one attack until its expected rejections are seen, or until cfg.Patience has passed.
 func (f *field) try(ctx context.Context, cfg Config, t trial, addr string, before map[string]float64) (Result, error) {
 	r := Result{Attack: t.name(), Does: t.Does, Expected: t.expected(), Unchanged: t.unchanged}
+	if len(f.pages) == 0 { // the facts come from the status endpoints
+		r.Unchanged = nil
+	}
 	from := new(origin.Addresses)
 	if err := from.Set(t.from); err != nil {
 		return r, err

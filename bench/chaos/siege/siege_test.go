@@ -137,3 +137,13 @@ func TestOnlyThisMachine(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestChosenAttackMustRun(t *testing.T) {
+	r := Report{Attacks: []Result{{Attack: "client/guests"}}, NotAttacked: []string{"inner: no address"}}
+	if err := r.omitted([]string{"client/guests"}); err != nil {
+		t.Error(err)
+	}
+	if err := r.omitted([]string{"client/guests", "inner/forgers"}); err == nil || !strings.Contains(err.Error(), "inner/forgers could not run (inner: no address)") {
+		t.Errorf("an omitted attack gives %v", err)
+	}
+}

@@ -191,7 +191,10 @@ func repair(ctx context.Context, stateFile string) (lost folder.Usage, seconds f
 		}
 		return page.Objects, err
 	}
-	if lost, err = keeps(); err == nil {
+	if lost, err = keeps(); err == nil && lost.Objects == 0 {
+		err = fmt.Errorf("%s stores no object, so there is nothing to repair; use --nodes 3, or raise --small", name)
+	}
+	if err == nil {
 		err = control.Wipe(ctx, name)
 	}
 	ctx, cancel := context.WithTimeout(ctx, time.Minute+time.Duration(lost.Bytes>>20)*time.Second) // allows 1 MiB/s; repairs are eight times as fast

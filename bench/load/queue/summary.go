@@ -2,6 +2,7 @@ package queue
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -54,12 +55,26 @@ type Summary struct {
 	Run      *report.Run      `json:"run,omitempty"`
 	Timeline *report.Timeline `json:"timeline,omitempty"`
 
+	// StoppedEarly means that the joining was cut short, as by Ctrl-C.
+	StoppedEarly bool `json:"stopped_early,omitempty"`
+
 	Tickets history.Result `json:"tickets"`
 	Stuck   int            `json:"tickets_stuck"` // tickets still waiting at the end despite enough players for a table
 }
 
 // Held reports whether every guarantee held.
 func (s Summary) Held() bool { return s.Tickets.Audit.Clean() && s.Stuck == 0 }
+
+// Incomplete returns an error if the run has not put the requested load on the queues, so that Held proves little.
+func (s Summary) Incomplete() error {
+	switch {
+	case s.Tickets.Tickets == 0:
+		return errors.New("no player got a ticket; see why the joins were refused, or raise --rate or --duration")
+	case s.StoppedEarly:
+		return errors.New("the run was stopped before the end of --duration")
+	}
+	return nil
+}
 
 // summarize measures and checks the history.
 func (b *Bench) summarize(s *Summary, cfg history.Config) {
@@ -203,6 +218,9 @@ func (s Summary) Print(out io.Writer) error {
 	t := s.Tickets
 	fmt.Fprintf(w, "tickets\t%d: %d matched at %d tables, %d cancelled, %d ended, %d still queued\n", t.Tickets, t.Matched, t.Tables, t.Cancelled, t.Ended, t.Queued)
 	verdict := "clean"
+	if err := s.Incomplete(); err != nil {
+		verdict = "INCOMPLETE: " + err.Error()
+	}
 	if !s.Held() {
 		verdict = fmt.Sprintf("BROKEN: %d stuck, %+v", s.Stuck, t.Audit)
 	}

@@ -104,6 +104,19 @@ func (r Result) Held() bool {
 	return r.Swarm.Audit.Clean() && r.Swarm.HandsFinished > 0 && r.Swarm.Disconnects == 0
 }
 
+// Unchecked returns an error if the players did not play, or if a requested kill never happened.
+func (r Result) Unchecked(kill Victim) error {
+	killed := slices.ContainsFunc(r.Steps, func(s Step) bool { return s.Killed != "" })
+	switch {
+	case r.Swarm.MovesAcked == 0 || r.Swarm.HandsFinished == 0:
+		return fmt.Errorf("the players made %d moves and finished %d hands; raise --players or --calm, or choose a --mode that they can play",
+			r.Swarm.MovesAcked, r.Swarm.HandsFinished)
+	case kill != "" && !killed:
+		return errors.New("--kill has killed no node; give --plan more steps, or use --kill=any")
+	}
+	return nil
+}
+
 // Scale is one run.
 type Scale struct {
 	cfg    Config

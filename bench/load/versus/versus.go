@@ -170,6 +170,9 @@ func (r *Runner) Run(ctx context.Context) (result Result, err error) {
 		}
 		slices.Reverse(setups) // alternate the order, so that drift affects all setups equally
 	}
+	if len(result.Runs) == 0 {
+		return result, fmt.Errorf("nothing was measured: %s; install a proxy, or choose other setups with --only", strings.Join(result.Missing, "; "))
+	}
 	return result, nil
 }
 
