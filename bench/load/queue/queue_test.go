@@ -63,7 +63,7 @@ func TestMeasure(t *testing.T) {
 
 func TestHeldAndPrint(t *testing.T) {
 	var out strings.Builder
-	good := Summary{Players: 3, Kill: &Kill{Victim: "node-2"}}
+	good := Summary{Players: 3, Kill: &Kill{Victim: "node-2"}, Tickets: history.Result{Tickets: 3}}
 	if err := good.Print(&out); err != nil || !good.Held() || !strings.Contains(out.String(), "clean") || !strings.Contains(out.String(), "node-2") {
 		t.Errorf("%v: %s", err, out.String())
 	}
