@@ -108,3 +108,32 @@ func TestReadsShareConfirmations(t *testing.T) {
 		expect("NOT_LEADER", "NOT_LEADER")
 	})
 }
+
+func TestReadsAreRefusedByFollowersAndAfterTheEnd(t *testing.T) {
+	var slow atomic.Int32 // how many more confirmations fail
+	bubble(t, 2, func(c *Config) {
+		c.Confirm = func(context.Context, uint64) error {
+			if slow.Add(-1) >= 0 {
+				return raftgroup.ErrNotLeader
+			}
+			return nil
+		}
+	}, func(t *testing.T, cl *cluster) {
+		leader := cl.nodes[0]
+		cl.log.lead(leader)
+		player := leader.guest(t)
+		if code := cl.nodes[1].do(t, &linkpb.Request{Method: wirepb.MethodQueueList}, nil); code != wirepb.Code_NOT_LEADER {
+			t.Errorf("a follower answers a poll with %v", code)
+		}
+		slow.Store(3)
+		began := time.Now()
+		code := leader.do(t, requestOf(wirepb.MethodRoomTalk, player, &wirepb.TalkRequest{}), nil)
+		if pauses := time.Since(began) / leader.c.cfg.RetryEvery; code == wirepb.Code_OK || code == wirepb.Code_NOT_LEADER || pauses != 3 {
+			t.Errorf("a player without a room gets %v after %d pauses", code, pauses)
+		}
+		cl.stop()
+		if code := leader.c.queueRead(pendingRead{}); code != wirepb.Code_BUSY {
+			t.Errorf("a stopped coordinator answers %v", code)
+		}
+	})
+}

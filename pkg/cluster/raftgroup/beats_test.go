@@ -282,3 +282,37 @@ func TestBeatOfAnEarlierTermIsNoSignOfLife(t *testing.T) {
 		}
 	})
 }
+
+func TestBeatsConcernOnlyMembersThatRun(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		g, claim := nodes[0].group(1), transport.Claim{Group: 1, Term: c.term()}
+		if claims := nodes[0].host.claims("stranger"); len(claims) > 0 {
+			t.Errorf("a server that is no member is sent %v", claims)
+		}
+		nodes[0].host.onProgress(nodes[1].id, transport.Claim{Group: 2}, transport.Progress{Follows: true}) // of a group that has stopped
+		for _, nd := range nodes[1:] {
+			changed := nd.group(1).changed.next()
+			nd.group(1).halt("test")
+			select {
+			case <-changed:
+			default:
+				t.Error("a halt wakes nobody who waits for a change")
+			}
+			w := watched{nd.group(1)}
+			_, voting := w.Voters()
+			_, err := w.Position(time.Second)
+			if p := nd.host.onClaim(claim); p.Follows || voting || !errors.Is(err, errNoVote) {
+				t.Errorf("a halted replica answers %+v and %v, and voting = %t", p, err, voting)
+			}
+		}
+		if err := g.Confirm(t.Context(), claim.Term); !errors.Is(err, ErrNotLeader) {
+			t.Errorf("with halted followers: %v", err)
+		}
+		nodes[0].vanish()
+		ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond)
+		defer cancel()
+		if err := g.Confirm(ctx, claim.Term); !errors.Is(err, ErrNotLeader) {
+			t.Errorf("with a closed transport: %v", err)
+		}
+	})
+}

@@ -7,6 +7,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/hashicorp/raft"
+
 	"teahouse/pkg/cluster/raftgroup/raftstore"
 	"teahouse/pkg/cluster/simnet"
 )
@@ -160,6 +162,9 @@ func TestTransferUnderLoad(t *testing.T) {
 		if c.propose(1, "after"); !nodes[1].machines[1].has("queued") {
 			t.Error("an accepted proposal is lost")
 		}
+		if _, err := g.Align(t.Context(), c.members()); !errors.Is(err, ErrNotLeader) {
+			t.Errorf("a change of members after the transfer: %v", err)
+		}
 	})
 }
 
@@ -194,6 +199,96 @@ func TestLowerTermHaltsTheReplica(t *testing.T) {
 		}
 		if _, err := nodes[2].group(1).Propose([]byte("the others go on")).Wait(t.Context()); err != nil {
 			t.Error(err)
+		}
+	})
+}
+
+func TestOnlyVoterLeadsAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newSimulated(t, 1, false, nil)
+		g := c.nodes[0].start(1, c.members())
+		if time.Sleep(usualTimings().beat() / 2); !g.State().Leading {
+			t.Errorf("%+v", g.State())
+		}
+		conf, want := g.raft.ReloadableConfig(), usualTimings()
+		if conf.HeartbeatTimeout != want.Backstop || conf.ElectionTimeout != want.Backstop || conf.SnapshotInterval != want.Snapshot {
+			t.Errorf("raft runs with %+v", conf)
+		}
+		c.nodes[0].close()
+		if err := g.log.RaiseTerm(99); err == nil {
+			t.Error("a closed store has raised its term")
+		}
+	})
+}
+
+func TestTransferOnlyToAVoter(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		learner := c.add()
+		learner.start(1, nil)
+		c.step(1, Change{Kind: AddMember, Server: learner.id})
+		for _, id := range []ServerID{learner.id, "stranger"} {
+			if err := nodes[0].group(1).Transfer(t.Context(), id); !errors.Is(err, ErrNotMember) {
+				t.Errorf("to %s: %v", id, err)
+			}
+		}
+	})
+}
+
+// The voter's refusal arrives after a third server has taken over. ErrBusy would tell the caller to try again here.
+func TestTransferOvertakenByAnElection(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		c.around(nodes[1], simnet.Line{Delay: 50 * time.Millisecond})
+		if err := nodes[1].group(1).Stop(); err != nil {
+			t.Fatal(err)
+		}
+		time.AfterFunc(10*time.Millisecond, nodes[2].group(1).campaign)
+		err := nodes[0].group(1).Transfer(t.Context(), nodes[1].id)
+		if err == nil || !strings.Contains(err.Error(), string(nodes[2].id)+" leads") {
+			t.Error(err)
+		}
+	})
+}
+
+// A transfer waits for a change of members, and tells the voter to campaign only if this replica still leads then.
+func TestTransferWaitsForAChangeOfMembers(t *testing.T) {
+	for _, deposed := range []bool{false, true} {
+		simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+			g, term := nodes[0].group(1), c.term()
+			c.around(nodes[1], simnet.Line{Delay: 5 * time.Millisecond})
+			g.stepping.Store(true)
+			moved := make(chan error, 1)
+			go func() { moved <- g.Transfer(t.Context(), nodes[1].id) }()
+			if time.Sleep(50 * time.Millisecond); c.term() != term || !g.deferral.suspended() {
+				t.Errorf("%d elections, and deferral is suspended = %t", c.term()-term, g.deferral.suspended())
+			}
+			if deposed {
+				watched{g}.StepDown(term)
+				synctest.Wait()
+			}
+			g.stepping.Store(false)
+			if time.Sleep(100 * time.Millisecond); nodes[1].group(1).State().Leading == deposed {
+				t.Errorf("deposed = %t: %+v", deposed, nodes[1].group(1).State())
+			}
+			if err := <-moved; !deposed && err != nil {
+				t.Error(err)
+			}
+		})
+	}
+}
+
+// Answers to appends count for the lease as beats do, unless they come from a later term.
+func TestAnswersToAppendsKeepALeader(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		g, req := nodes[0].group(1), nodes[0].group(1).nextRequest()
+		c.around(nodes[0], simnet.Line{Break: simnet.Vanish})
+		for _, term := range []uint64{req.Term, req.Term + 1} {
+			for range 10 {
+				g.noteAnswer(nodes[1].id, req, raft.AppendEntriesResponse{Term: term}, time.Now())
+				time.Sleep(usualTimings().Lease / 5)
+			}
+			if g.leads(req.Term) != (term == req.Term) {
+				t.Errorf("after answers in term %d: %+v", term, g.State())
+			}
 		}
 	})
 }

@@ -1,11 +1,14 @@
 package raftgroup
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -14,6 +17,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
+	"github.com/hashicorp/raft"
 
 	"teahouse/pkg/cluster/simnet"
 )
@@ -308,5 +312,86 @@ func TestTransferEndsWithItsContext(t *testing.T) {
 			t.Errorf("a proposal after it: %v", err)
 		}
 		nodes[1].syncsTake(0)
+	})
+}
+
+// A stalled leader notices the stall within half a beat, and wastes no time on a voter that is dead.
+func TestStalledLeaderSkipsDeadVoters(t *testing.T) {
+	for _, offset := range []time.Duration{10 * time.Millisecond, 60 * time.Millisecond} {
+		simulatedWith(t, 5, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+			nodes[1].kill()
+			timings := usualTimings()
+			time.Sleep(time.Until(time.Now().Truncate(timings.beat()).Add(timings.beat() + offset)))
+			nodes[0].syncsTake(2 * time.Second)
+			nodes[0].group(1).Propose([]byte("stalls"))
+			time.Sleep(timings.Stall + timings.beat()/2)
+			if !slices.ContainsFunc(nodes[2:], func(nd *node) bool { return nd.group(1).State().Leading }) {
+				t.Errorf("no voter has taken over from a stall that began %v after a beat", offset)
+			}
+			nodes[0].syncsTake(0)
+		})
+	}
+}
+
+// A leader that finds no successor claims nothing while it is stalled, asks each voter once, and then carries on.
+func TestStalledLeaderWhoseVotersRefuse(t *testing.T) {
+	var log bytes.Buffer
+	logger := slog.New(slog.NewTextHandler(&log, nil))
+	simulated(t, 1, func(cfg *Config) { cfg.Timings.Lease, cfg.Logger = 5*time.Second, logger }, func(t *testing.T, c *cluster, nodes []*node) {
+		for _, nd := range nodes[1:] {
+			if err := nd.group(1).Stop(); err != nil {
+				t.Fatal(err)
+			}
+		}
+		nodes[0].syncsTake(2 * time.Second)
+		nodes[0].group(1).Propose([]byte("stalls"))
+		time.Sleep(usualTimings().Stall + usualTimings().beat())
+		nodes[0].syncsTake(0)
+		for _, want := range []int{0, 1} {
+			if claims := nodes[0].host.claims(nodes[1].id); len(claims) != want {
+				t.Errorf("the leader claims %v, want %d groups", claims, want)
+			}
+			time.Sleep(2 * time.Second)
+		}
+	})
+	if asked := strings.Count(log.String(), "transferring leadership"); asked != 2 {
+		t.Errorf("%d requests to take over", asked)
+	}
+}
+
+func TestStalledFollowerCausesNoElection(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		term := c.term()
+		nodes[1].syncsTake(time.Second)
+		c.propose(1, "stalls")
+		if time.Sleep(2 * time.Second); c.term() != term {
+			t.Errorf("%d elections", c.term()-term)
+		}
+		nodes[1].syncsTake(0)
+	})
+}
+
+// Any request of a stalled leader would keep its followers from replacing it.
+func TestStalledLeaderSendsNothing(t *testing.T) {
+	simulated(t, 1, nil, func(t *testing.T, c *cluster, nodes []*node) {
+		g, to, term := nodes[0].group(1), nodes[1].id, c.term()
+		g.withheld.Store(true)
+		err := sender{g}.AppendEntries(raft.ServerID(to), "", &raft.AppendEntriesRequest{Term: term}, new(raft.AppendEntriesResponse))
+		if !errors.Is(err, errWithheld) {
+			t.Errorf("a heartbeat: %v", err)
+		}
+		if early := g.sendAhead(g.nextRequest(raft.LogCommand).Entries); len(early) > 0 {
+			t.Errorf("%d early appends", len(early))
+		}
+		if err := g.Confirm(t.Context(), term); !errors.Is(err, ErrNotLeader) {
+			t.Errorf("a confirmation: %v", err)
+		}
+		sendable := inBackground(func() { _ = g.awaitPeer(to, term, nil) })
+		if sendable() {
+			t.Error("an append is not held")
+		}
+		if g.checkStall(0); !sendable() {
+			t.Error("the append is still held after the stall")
+		}
 	})
 }

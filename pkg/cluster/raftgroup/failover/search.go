@@ -139,8 +139,7 @@ func (a candidate) before(b candidate, group uint32) bool {
 	if a.Term != b.Term { // the one in the earlier term yields to the other
 		return a.Term > b.Term
 	}
-	ha, hb := rank(group, a.id), rank(group, b.id)
-	return ha < hb || ha == hb && a.id < b.id
+	return rank(group, a.id) < rank(group, b.id)
 }
 
 // rank breaks ties between candidates whose logs are equally up to date. It depends on the group, so that a dead server's groups are

@@ -26,11 +26,13 @@ const (
 	port    = 7000
 )
 
-// server is a Transport on a simulated host, which answers every request with success.
+// server is a Transport on a simulated host, which answers every request with success unless it refuses appends.
 type server struct {
 	*Transport
 	process *simnet.Process
 	stuck   atomic.Bool // drops the data on the first connection that this server dialed
+	refuses atomic.Bool
+	asked   atomic.Pointer[Request] // the latest request
 
 	claims   atomic.Pointer[[]Claim] // what the server's beats claim
 	answered sync.Map                // the latest Progress for each Claim
@@ -57,8 +59,9 @@ func serve(t *testing.T, n *simnet.Net, name string, speaks versions.Range) *ser
 		Claimed:  func(c Claim) Progress { return Progress{Follows: true, LastIndex: uint64(c.Group), Commit: c.Term} },
 		Answered: func(_ ServerID, c Claim, p Progress) { s.answered.Store(c, p) },
 		Request: func(r Request) {
+			s.asked.Store(&r)
 			if _, is := r.Command.(*raft.AppendEntriesRequest); is {
-				r.Answer(&raft.AppendEntriesResponse{Success: true}, nil)
+				r.Answer(&raft.AppendEntriesResponse{Success: !s.refuses.Load()}, nil)
 				return
 			}
 			r.Answer(nil, nil)
@@ -273,4 +276,45 @@ func TestCallsEndWithTheTransport(t *testing.T) {
 			a.Close()
 		})
 	}
+}
+
+// Each entry here exceeds a new peer's send window, and so is a part of its own.
+func TestAppendInParts(t *testing.T) {
+	for refuses, parts := range map[bool]uint64{false: 2, true: 1} {
+		synctest.Test(t, func(t *testing.T) {
+			n := simnet.New(1)
+			a, b := serve(t, n, "a-0f", versions.Raft()), serve(t, n, "b-0f", versions.Raft())
+			b.refuses.Store(refuses)
+			p, data := a.Peer("b-0f"), make([]byte, 2*minShare)
+			req := &raft.AppendEntriesRequest{Term: 3, PrevLogEntry: 4, PrevLogTerm: 1, Entries: []*raft.Log{{Index: 5, Term: 2, Data: data}, {Index: 6, Term: 3, Data: data}}}
+			var resp raft.AppendEntriesResponse
+			if _, _, err := p.QueueAppend(1, req, &resp); !errors.Is(err, errConnClosed) {
+				t.Errorf("queued without a connection: %v", err)
+			}
+			if err := p.Append(1, req, &resp, nil); err != nil || resp.Success == refuses || a.Counters().Appends != parts {
+				t.Fatalf("%d parts, want %d: %+v, %v", a.Counters().Appends, parts, resp, err)
+			}
+			if last := b.asked.Load().Command.(*raft.AppendEntriesRequest); last.PrevLogEntry != 3+parts || last.PrevLogTerm != parts || len(last.Entries) != 1 {
+				t.Errorf("the last part is %+v", last)
+			}
+			req.PrevLogEntry--
+			if err := p.Append(1, req, &resp, nil); err == nil {
+				t.Error("entries are sent that do not follow the previous one")
+			}
+		})
+	}
+}
+
+// A voter of release 0.10.0 refuses a survey only if its leader's term is later. Any leader must count if the sender knows none.
+func TestSurveyWithoutALeaderHasNoTerm(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := simnet.New(1)
+		a, b := serve(t, n, "a-0f", versions.Raft()), serve(t, n, "b-0f", versions.Raft())
+		for lost, term := range map[ServerID]uint64{"": 0, "c-0f": 7} {
+			_, _ = a.Peer("b-0f").Survey(1, Survey{Lost: lost, Term: 7}, timeout, nil) // this server answers with no position
+			if got := b.asked.Load().Command.(*Survey); *got != (Survey{lost, term}) {
+				t.Errorf("%+v, want the term %d", got, term)
+			}
+		}
+	})
 }
