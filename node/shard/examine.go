@@ -2,12 +2,14 @@ package shard
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"math/rand/v2"
 	"slices"
 	"time"
 
 	"teahouse/node/table"
+	"teahouse/node/table/tablepb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/script"
 	"teahouse/pkg/wire/wirepb"
@@ -44,33 +46,33 @@ var guesses = bytes.Fields([]byte(`0 1 "a" true {} []`))
 
 // examination is one look at a seat.
 type examination struct {
-	trial  *table.Trial
-	caller caller
-	nowMS  uint64
-	proven bool // the leader has seen the game accept a move
-	seat   *table.Awaited
-	move   []byte // the player's move on which the game has failed; nil = it is too costly to repeat
+	work
+	sc   *scripts
+	seat *table.Awaited
+	move []byte // the player's move on which the game has failed; nil = it is too costly to repeat
 
 	// What has become of the moves tried so far.
 	failed, rejected, malformed, costly int
 	open                                bool  // a move was accepted, or could not be tried
 	unavailable                         bool  // a move could not be tried
-	cause                               error // the latest failure
+	cause                               error // the first failure
 
 	found finding
 }
 
 func (e *examination) run() finding {
-	e.try(variants(e.move)...)
+	e.tryOffered()
+	offeredFail := e.failed > 0
+	similar := variants(e.move)
+	e.try(similar...)
 	variantsFail := e.failed > 0
 	accepted, failsAnyway := e.tryOwnMove()
 	harmless := accepted && !failsAnyway
-	if e.seat.Optional {
-		return playable
+	others := slices.Concat(e.seat.Latest, guesses)
+	if harmless && len(similar) > 0 { // the game expects numbers there, so a move of another form may work only as more junk
+		others = slices.DeleteFunc(others, func(other []byte) bool { return !bytes.Equal(withNumbers(other, 0, 0), withNumbers(e.move, 0, 0)) })
 	}
-	offeredFail := e.tryOffered()
-	isJunk := func(other []byte) bool { return harmless && losesNumber(e.move, other) }
-	e.try(slices.DeleteFunc(slices.Concat(e.latestMoves(), guesses), isJunk)...)
+	e.try(others...)
 	switch {
 	case e.open || e.failed == 0:
 		return playable
@@ -81,10 +83,14 @@ func (e *examination) run() finding {
 	case e.rejected > 0: // the game checks moves, so the leader may just have missed the legal ones
 		return playable
 	}
-	replaced, err := e.trial.Recompute(e.caller)
+	replaced, err := e.trial.Inherited, error(nil)
+	if e.seat.Bot != nil {
+		replaced, err = e.seat.Bot.Recompute(e.sc.ctx, e.worker)
+	}
 	fitsShape := len(e.move) > 0 && e.malformed > 0 // the game declares a shape if it has refused a guess as malformed
 	wellFormed := fitsShape || accepted || !failsAnyway
-	unproven := !e.proven && (e.trial.Unplayed || replaced && e.trial.Match)
+	_, proven := e.sc.proven.Load(e.game)
+	unproven := !proven && (e.trial.Unplayed || replaced && e.match)
 	switch {
 	case errors.Is(err, script.ErrFailed):
 		return broken
@@ -92,6 +98,18 @@ func (e *examination) run() finding {
 		return stuck
 	}
 	return playable // a game may fail on all of these moves only because it does not check its input
+}
+
+// tryOffered tries the moves that the game lists for the seat, or else its bot's.
+func (e *examination) tryOffered() {
+	for _, i := range rand.Perm(len(e.seat.Offered)) {
+		e.try(e.seat.Offered[i])
+	}
+	for i := 0; e.seat.Bot != nil && len(e.seat.Offered) == 0 && i < botSamples && !e.open; i++ {
+		if move, _ := e.seat.Bot.Suggest(e.sc.ctx, e.worker); move != nil {
+			e.try(move)
+		}
+	}
 }
 
 // tryOwnMove repeats the player's move. If it still fails, one seat makes it in a new hand, where no junk is stored, and the others follow
@@ -103,41 +121,11 @@ func (e *examination) tryOwnMove() (accepted, failed bool) {
 	if e.try(e.move); e.open {
 		return false, true
 	}
-	accepted, err := e.trial.Repeat(e.caller, e.move, withNumbers(e.move, 1, 1), e.nowMS)
+	accepted, err := e.trial.Repeat(e.sc.trying(e.worker), e.move, withNumbers(e.move, 1, 1), e.nowMS)
 	if script.Costly(err) {
 		e.costly++
 	}
 	return accepted, errors.Is(err, script.ErrFailed)
-}
-
-// tryOffered tries the moves that the game lists for the seat, or else its bot's, and reports whether one has failed.
-func (e *examination) tryOffered() (failed bool) {
-	before := e.failed
-	for _, i := range rand.Perm(len(e.seat.Listed)) {
-		e.try(e.seat.Listed[i])
-	}
-	samples := 1 // a Go bot always makes the same move
-	if e.trial.Scripted {
-		samples = botSamples
-	}
-	for i := 0; len(e.seat.Listed) == 0 && i < samples && !e.open; i++ {
-		if move := e.trial.Suggest(e.caller, e.seat); move != nil {
-			e.try(move)
-		}
-	}
-	return e.failed > before
-}
-
-// latestMoves returns the hand's last accepted move, and the seat's own.
-func (e *examination) latestMoves() (moves [][]byte) {
-	played := e.trial.Played()
-	own := slices.IndexFunc(played, func(p table.Played) bool { return p.Seat == e.seat.Seat })
-	for i, p := range played {
-		if i == 0 || i == own {
-			moves = append(moves, p.Move)
-		}
-	}
-	return moves
 }
 
 // try makes moves on copies of the table, until one works.
@@ -146,13 +134,14 @@ func (e *examination) try(moves ...[]byte) {
 		if e.open || e.costly >= maxCostly {
 			return
 		}
-		c := e.seat.Command(move)
-		_, err := e.trial.Move(e.caller, c, e.nowMS)
+		e.seat.Move.Move = move
+		run, c := e.sc.trying(e.worker), &tablepb.Command{Body: &tablepb.Command_Move{Move: e.seat.Move}}
+		_, err := e.trial.Move(run, c, e.nowMS)
 		rejection, rejected := errors.AsType[*game.Error](err)
 		switch {
 		case errors.Is(err, script.ErrFailed):
 			e.failed++
-			e.cause = err
+			e.cause = cmp.Or(e.cause, err)
 			if script.Costly(err) {
 				e.costly++
 			}
@@ -162,7 +151,7 @@ func (e *examination) try(moves ...[]byte) {
 			e.malformed++
 		default:
 			e.rejected++
-			_, err := e.trial.Move(e.caller, c, e.nowMS+uint64(muchLater.Milliseconds()))
+			_, err := e.trial.Move(run, c, e.nowMS+uint64(muchLater.Milliseconds()))
 			e.open = err == nil
 		}
 	}

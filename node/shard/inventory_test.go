@@ -2,8 +2,11 @@ package shard
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
+	"fmt"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -70,5 +73,49 @@ func TestOpenTablePlaysOnWithoutAnUnreadInventory(t *testing.T) {
 				t.Errorf("the coordinator has got %v", o.freed)
 			}
 		})
+	})
+}
+
+// The coordinator hears of a game's first spending hand, and again only if it was not reached.
+func TestCoordinatorIsToldThatAGameSpends(t *testing.T) {
+	shop := typed.New(typed.Game[*int64, int64, struct{}]{
+		Name: "tiny", MinSeats: 1, Inventory: &typed.Inventory{Initial: map[string]int{"coins": 5}},
+		Setup:  func(typed.Table) *int64 { return nil },
+		Active: func(coins **int64, _ int) bool { return *coins == nil },
+		Move:   func(_ typed.Table, coins **int64, _ int, move int64) error { *coins = &move; return nil },
+		View:   func(**int64, int) struct{} { return struct{}{} },
+		Result: func(coins **int64) ([]int64, bool) { return []int64{0}, *coins != nil },
+		AfterHand: func(_ typed.Table, coins **int64, _ game.Ending) typed.Outcome {
+			var change typed.InventoryChange
+			_ = json.Unmarshal(fmt.Appendf(nil, `{"add":{"coins":%d}}`, **coins), &change)
+			return typed.Outcome{Changes: []typed.InventoryChange{change}}
+		},
+	})
+	synctest.Test(t, func(t *testing.T) {
+		var told atomic.Int32
+		c := newCluster(t, 1, func(cfg *Config) {
+			cfg.Games, cfg.Inventories = map[string]game.Game{"tiny": shop}, new(outboxes)
+			cfg.Spends = func(ctx context.Context, _ string, _ uint32) error {
+				if told.Add(1) == 1 {
+					<-ctx.Done()
+				}
+				return ctx.Err()
+			}
+		})
+		defer c.close()
+		c.lead(0)
+		for i, hand := range []struct {
+			coins string
+			told  int32
+		}{{"1", 0}, {"-1", 1}, {"-1", 2}, {"-1", 2}} {
+			seq := uint64(i + 1)
+			c.seatScripted(createTable(seq, "bench", ``, 1, seq))
+			c.want(c.call("table.move", tableID(seq), seq, 1, c.scriptedMove(seq, 1, hand.coins)), wirepb.Code_OK)
+			time.Sleep(2 * spendsTimeout)
+			r := c.results.all()[store.HandKey{Cluster: "c", Table: tableID(seq), Hand: 1}]
+			if read := fmt.Sprintf("%s", r.InventoriesRead); told.Load() != hand.told || read != `[{"coins":5}]` {
+				t.Errorf("table %d has read %s, and the coordinator was told %d times", seq, read, told.Load())
+			}
+		}
 	})
 }

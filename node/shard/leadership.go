@@ -75,7 +75,7 @@ func (s *Shard) begin(ctx context.Context, r *leader.Reign) leader.Work {
 		Reign: r, s: s, ctx: ctx,
 		thinking: make(map[game.TableID]*[game.MaxSeats]uint64), shows: make(map[game.TableID]*show), ending: make(map[game.TableID]bool),
 		supervision: supervision{changed: make(map[game.TableID]bool), voiding: make(map[game.TableID]bool)},
-		scripts:     &scripts{s: s, ctx: ctx, began: s.cfg.Now(), lanes: make(map[game.TableID]*lane)},
+		scripts:     &scripts{s: s, ctx: ctx, began: s.cfg.Now(), lanes: make(map[game.TableID]*lane), troubles: make(map[game.TableID]*trouble)},
 	}
 	l.jobs, l.saver = l.newJobs(), l.newSaver()
 	s.scripts.Store(l.scripts)
@@ -253,7 +253,7 @@ func (l *leadership) dueCommands() [][]byte {
 		}
 		for _, d := range t.Due(at) {
 			c := &tablepb.Command{Table: uint64(t.ID()), Body: &tablepb.Command_Deadline{Deadline: d}}
-			raw, err := proto.Marshal(l.s.insteadOf(c, t))
+			raw, err := proto.Marshal(c)
 			if err == nil {
 				due = append(due, raw)
 			}

@@ -109,7 +109,7 @@ func (s *Shard) deliver(t *table.Table, c *tablepb.Command, out table.Output, re
 	if out.Void != "" {
 		s.broken.Store(&GameFailure{s.cfg.Now(), t.Game().Name(), t.ID(), out.Void})
 	}
-	if out.Forgiven != "" {
+	if out.Forgiven != "" && out.Void == "" {
 		s.reportForgiven(t.Game().Name(), t.ID(), out.Forgiven)
 	}
 	if _, bot := c.GetBody().(*tablepb.Command_Bot); bot && out.Reply != nil && out.Reply.Code != wirepb.Code_TABLE_UNAVAILABLE &&

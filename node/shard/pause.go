@@ -174,7 +174,8 @@ func (sc *scripts) retried(id game.TableID) (task *script.Task, stuck *tablepb.M
 // stillFails repeats a paused match's failed task and discards its position. Without a task it repeats the examination.
 func (sc *scripts) stillFails(id game.TableID, task *script.Task, stuck *tablepb.Move, w script.Worker) bool {
 	if task == nil {
-		return sc.stillStuck(id, stuck)
+		e := sc.examine(id, stuck.GetPlayer(), stuck.GetMove())
+		return e.found != playable || e.unavailable
 	}
 	ctx, cancel := context.WithTimeout(sc.ctx, workerWait)
 	defer cancel()

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"teahouse/node/table"
@@ -36,8 +37,8 @@ type trouble struct {
 	costly map[uint64][]costlyMove // by player; at most maxHangs each
 	// failed has each player's latest failed move that has yet to be examined. It is nil unless a goroutine takes care of them.
 	failed map[uint64][]byte
-	began  time.Time // when the running examination began; zero = there is none
-	hung   uint64    // the position at which an examination has hung a Go game, and which is not examined again
+	began  time.Time     // when the running examination began; zero = there is none
+	hung   atomic.Uint64 // the position at which an examination has hung a Go game, and which is not examined again
 }
 
 // costlyMove is a move that has hung the game or ended its worker.
@@ -46,10 +47,7 @@ type costlyMove struct {
 	move string
 }
 
-var (
-	errHangs = &table.Failure{What: "the player's moves hang the game"}
-	errStuck = errors.New("the game has failed on a player's moves until the deadline")
-)
+var errHangs = &table.Failure{What: "the player's moves hang the game", Like: script.ErrException}
 
 // troubleLocked returns a table's trouble, and starts it if it is new.
 func (sc *scripts) troubleLocked(id game.TableID) *trouble {
@@ -62,9 +60,6 @@ func (sc *scripts) troubleLocked(id game.TableID) *trouble {
 			return name == ""
 		})
 		sc.lasting = len(sc.troubles)
-	}
-	if sc.troubles == nil {
-		sc.troubles = make(map[game.TableID]*trouble)
 	}
 	sc.troubles[id] = &trouble{costly: make(map[uint64][]costlyMove)}
 	return sc.troubles[id]
@@ -86,10 +81,10 @@ func (sc *scripts) screen(m scriptedMove, earlier []costlyMove) {
 	var err error
 	switch again := (costlyMove{w.base, string(m.command.GetMove().GetMove())}); {
 	case w.trial == nil:
-	case !w.trial.Scripted && (len(earlier) >= maxHangs || slices.Contains(earlier, again)):
+	case w.tries && (len(earlier) >= maxHangs || slices.Contains(earlier, again)):
 		err = errHangs
 	default:
-		_, err = w.trial.Move(caller{sc.ctx, w.worker}, m.command, w.nowMS)
+		_, err = w.trial.Move(sc.trying(w.worker), m.command, w.nowMS)
 		sc.noteFailure(m, w, err)
 	}
 	if errors.Is(err, script.ErrUnavailable) {
@@ -132,7 +127,7 @@ func (sc *scripts) noteFailure(m scriptedMove, w work, err error) {
 		}
 		failed = nil // the examination must not repeat it
 	}
-	if tr.hung == w.base || w.paused || sc.lanes == nil {
+	if w.paused || sc.lanes == nil {
 		return
 	}
 	if tr.failed == nil {
@@ -166,9 +161,9 @@ func (sc *scripts) inquireAll(id game.TableID, tr *trouble) {
 // seat's moves must not hide that a player is stuck.
 func (sc *scripts) inquire(id game.TableID, player uint64, move []byte) {
 	e := sc.examine(id, player, move)
-	if e.found != playable && e.trial.Scripted {
+	if e.found != playable && e.worker != nil {
 		pause := confirmAfter
-		if script.Costly(e.cause) {
+		if e.costly > 0 {
 			pause = confirmCostlyAfter
 		}
 		retry.Sleep(sc.ctx, pause)
@@ -184,49 +179,42 @@ func (sc *scripts) inquire(id game.TableID, player uint64, move []byte) {
 	}
 }
 
+// look returns the work for a trial at a table's current position.
+func (sc *scripts) look(id game.TableID) work {
+	return sc.prepare(scriptedMove{command: &tablepb.Command{Table: uint64(id)}})
+}
+
 // examine examines a player's seat at a table's current position. move may be nil.
 func (sc *scripts) examine(id game.TableID, player uint64, move []byte) *examination {
-	w := sc.prepare(scriptedMove{command: &tablepb.Command{Table: uint64(id)}})
-	_, proven := sc.proven.Load(w.game)
-	e := &examination{trial: w.trial, caller: caller{sc.ctx, w.worker}, nowMS: w.nowMS, proven: proven, move: move}
-	if w.trial == nil {
+	sc.mu.Lock()
+	hung := &sc.troubleLocked(id).hung
+	sc.mu.Unlock()
+	e := &examination{work: sc.look(id), sc: sc, move: move}
+	if e.unavailable = hung.Load() == e.base; e.unavailable || e.trial == nil {
 		return e
 	}
-	if e.seat = w.trial.Awaited(player); e.seat != nil {
+	if e.seat = e.trial.Awaited(player); e.seat != nil {
 		e.found = e.run()
 	}
-	if e.costly > 0 && !w.trial.Scripted {
-		sc.mu.Lock()
-		defer sc.mu.Unlock()
-		sc.troubleLocked(id).hung = w.base
+	if e.costly > 0 && e.tries {
+		hung.Store(e.base)
 	}
 	return e
 }
 
-func (sc *scripts) position(id game.TableID) uint64 {
-	sc.s.mu.Lock()
-	defer sc.s.mu.Unlock()
-	if t := sc.s.state.Table(id); t != nil {
-		return t.Position()
-	}
-	return 0
-}
-
 // sanction returns the command that follows from an examination, or nil.
 func (sc *scripts) sanction(id game.TableID, e *examination) *tablepb.Command {
-	if e.found == playable {
-		return nil
-	}
-	m := e.seat.Command(e.move).GetMove()
 	switch {
-	case e.trial.Match:
-		return pausing(id, &tablepb.Pause{Failed: m})
-	case e.found == broken && sc.position(id) == e.trial.Base:
+	case e.found == playable:
+	case e.match:
+		e.seat.Move.Move = e.move
+		return pausing(id, &tablepb.Pause{Failed: e.seat.Move})
+	case e.found == broken && sc.look(id).base == e.base:
 		return sc.s.voiding(id, e.cause)
-	case !e.trial.TakesStuck:
-		return nil
+	case sc.s.cfg.allows(versions.TrueResults):
+		return &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Stuck{Stuck: &tablepb.Stuck{Player: e.seat.Move.GetPlayer(), Prompt: e.seat.Move.GetPrompt()}}}
 	}
-	return &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_Stuck{Stuck: &tablepb.Stuck{Player: m.GetPlayer(), Prompt: m.GetPrompt()}}}
+	return nil
 }
 
 // voiding returns the command that voids a table whose game is broken.
@@ -239,27 +227,6 @@ func (s *Shard) voiding(id game.TableID, cause error) *tablepb.Command {
 		end.Fault = []byte("no player can move: " + cause.Error())
 	}
 	return &tablepb.Command{Table: uint64(id), Body: &tablepb.Command_End{End: end}}
-}
-
-// insteadOf returns the command for a table's due deadline, which voids the table if a player is still stuck.
-func (s *Shard) insteadOf(deadline *tablepb.Command, t *table.Table) *tablepb.Command {
-	if t.HasStuckPlayer() {
-		return s.voiding(t.ID(), errStuck)
-	}
-	return deadline
-}
-
-// stillStuck repeats the examination of a match that was paused for a move.
-func (sc *scripts) stillStuck(id game.TableID, m *tablepb.Move) bool {
-	position := sc.position(id)
-	sc.mu.Lock()
-	hung := sc.troubleLocked(id).hung == position
-	sc.mu.Unlock()
-	if hung {
-		return true
-	}
-	e := sc.examine(id, m.GetPlayer(), m.GetMove())
-	return e.found != playable || e.unavailable
 }
 
 // GameFailure is a failure of a game at a table.

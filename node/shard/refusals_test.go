@@ -23,7 +23,7 @@ import (
 // make a function fail. It runs as a typed game, as a plain one and as a script.
 type brittle struct {
 	list     []string     // nil = free input
-	failing  atomic.Value // the name of a function that fails on every call
+	failing  atomic.Value // the name of a function that fails on every call, or "large" if every move makes the views too large
 	optional bool         // no seat must move; only as a typed game
 	hangs    atomic.Int32
 	over     chan struct{}
@@ -60,7 +60,7 @@ func (b *brittle) result(s *said) ([]int64, bool) {
 
 func (b *brittle) view(s *said, _ int) map[string]any {
 	b.enter("view", s)
-	if strings.HasSuffix(s.Text, "!large") {
+	if strings.HasSuffix(s.Text, "!large") || s.Text != "" && b.failing.Load() == "large" {
 		return map[string]any{"text": strings.Repeat("x", budget.View)}
 	}
 	return map[string]any{"said": len(s.Text)}

@@ -359,10 +359,14 @@ func (sc *scripts) compute(m scriptedMove, w work) (script.Result, error) {
 	if err != nil || !r.Concludes || m.command.GetMove() == nil {
 		return r, err
 	}
-	if trial := sc.prepare(m).trial; trial != nil && trial.Base == w.base {
-		err = trial.Conclude(caller{ctx, w.worker}, m.command, r, w.nowMS)
+	if now := sc.prepare(m); now.trial != nil && now.base == w.base {
+		computed := &tablepb.Command{Body: m.command.GetBody(), Outcome: &tablepb.Outcome{Base: w.base, Delta: r.Delta, State: r.State}}
+		run := func(t *script.Task) (script.Result, error) { return t.Run(ctx, w.worker) }
+		if _, err := now.trial.Move(run, computed, w.nowMS); errors.Is(err, script.ErrFailed) { // without a worker, the conclusion can wait
+			return r, err
+		}
 	}
-	return r, err
+	return r, nil
 }
 
 // game returns the game for a new table, or nil.

@@ -31,8 +31,9 @@ type sealedBids struct {
 	words      bool // the game expects words, and fails on different numbers
 	passes     bool // the game lists the bid "pass"
 	// check replaces the check for 0. It gets the other seat's bid, or nil.
-	check func(first, bid any) error
-	talks bool // the first seat stays active, and may repeat its bid
+	check      func(first, bid any) error
+	talks      bool   // the first seat stays active, and may repeat its bid
+	bot, shape string // only as a script: the move of its bot, and the declared shape
 }
 
 type bids struct{ Bids [2]any }
@@ -64,6 +65,9 @@ func (g sealedBids) result(s *bids) ([]int64, bool) {
 	if _, isWord := s.Bids[0].(string); g.unscorable || g.words && !isWord && s.Bids[0] != s.Bids[1] {
 		panic(hiddenState)
 	}
+	if list, is := s.Bids[0].([]any); is {
+		return []int64{int64(len(list) - len(s.Bids[1].([]any))), 0}, true
+	}
 	if text, is := s.Bids[0].(string); is {
 		return []int64{int64(cmp.Compare(text, s.Bids[1].(string))), 0}, true
 	}
@@ -85,7 +89,9 @@ func (g sealedBids) typed() game.Game {
 }
 
 func (g sealedBids) Describe() *script.Description {
-	return &script.Description{Protocol: 2, Name: "tiny", MinSeats: 2, MaxSeats: 2, LimitMS: 60_000, Timeout: true, Checks: true}
+	return &script.Description{
+		Protocol: 2, Name: "tiny", MinSeats: 2, MaxSeats: 2, LimitMS: 60_000, Timeout: true, Checks: true, Bot: g.bot != "", MoveShape: script.Shape(g.shape),
+	}
 }
 
 func (g sealedBids) Call(_ context.Context, r *script.Request) (reply *script.Reply, err error) {
@@ -94,6 +100,9 @@ func (g sealedBids) Call(_ context.Context, r *script.Request) (reply *script.Re
 			reply, err = nil, script.ErrException
 		}
 	}()
+	if r.Op == script.Bot {
+		return &script.Reply{Move: []byte(g.bot)}, nil
+	}
 	var s bids
 	var move map[string]any
 	_ = json.Unmarshal(r.State, &s)
@@ -221,6 +230,8 @@ func TestWhoIsBlamedForAFailingBid(t *testing.T) {
 		{"the sender of junk can still move", sealedBids{talks: true}, `"3"`, `5`, noLoser},
 		{"the game cannot score", sealedBids{unscorable: true}, `3`, `5`, noLoser},
 		{"an array follows a number", sealedBids{}, `5`, `[]`, 1},
+		{"a text is stored in a game of lists", sealedBids{}, `"3"`, `[5]`, noLoser},
+		{"a game of numbers also orders lists", sealedBids{}, `3`, `[5]`, noLoser},
 		{"only this number fails", sealedBids{}, `5`, `13`, 1},
 		{"a number follows a word", sealedBids{words: true}, `"rock"`, `5`, 1},
 		{"a game of words also orders numbers", sealedBids{}, `"rock"`, `5`, noLoser},
@@ -433,4 +444,115 @@ func TestDetachNamesAServerFailure(t *testing.T) {
 			}
 		})
 	}
+}
+
+// After the bid 3 the script fails on all but 50, and a new hand fails on 13.
+func TestScriptsBotAndShapeInAnExamination(t *testing.T) {
+	g := sealedBids{check: func(first, bid any) error {
+		if first == 3.0 && bid != 50.0 {
+			panic(hiddenState)
+		}
+		return nil
+	}}
+	wantBlamed(t, g, g, `3`, `13`, 1)
+	g.shape = `{"bid":"integer"}`
+	wantBlamed(t, g, g, `3`, `13`, noLoser)
+	g.bot = `{"bid":50}`
+	wantBlamed(t, g, g, `3`, `13`, 1)
+}
+
+// The player cannot make the leader examine a table more than once a second, or hold the deadline back. A later failure is examined too.
+func TestExaminationsArePaced(t *testing.T) {
+	for _, last := range []string{`13`, `7`} {
+		synctest.Test(t, func(t *testing.T) {
+			var examinations atomic.Int32
+			var broken atomic.Bool
+			g, _ := script.New(sealedBids{check: func(first, bid any) error {
+				if bid == 0.0 { // the first variant
+					examinations.Add(1)
+				}
+				if first != nil && broken.Load() {
+					panic(hiddenState)
+				}
+				return nil
+			}})
+			b := openBids(t, g, false)
+			defer b.close()
+			b.bid(1, `3`, wirepb.Code_OK)
+			deadline := time.Now().Add(time.Duration(b.visit(1, 2).GetPrompt().GetPrompt().GetLimitMs()) * time.Millisecond)
+			for range 15 {
+				b.bid(2, `13`, wirepb.Code_INTERNAL)
+				time.Sleep(examineEvery / 10)
+			}
+			if time.Sleep(10 * time.Second); examinations.Load() != 3 {
+				t.Errorf("%d examinations", examinations.Load())
+			}
+			broken.Store(last == `7`)
+			b.bid(2, last, wirepb.Code_INTERNAL)
+			time.Sleep(time.Until(deadline) + time.Second)
+			if settled, _ := b.results.count(); (settled == 1) == broken.Load() || settled+len(b.results.voids()) != 1 {
+				t.Errorf("after the bid %s: %d hands settled, voids %v", last, settled, b.results.voids())
+			}
+		})
+	}
+}
+
+func TestScriptThatRecoversAtOnceIsNotVoided(t *testing.T) {
+	eachBrittle(t, []string{"lose"}, func(t *testing.T, b brittleTable) {
+		if b.kind != "script" {
+			return
+		}
+		b.failing.Store("move")
+		b.say(1, "lose", wirepb.Code_INTERNAL)
+		b.failing.Store("")
+		time.Sleep(2 * confirmAfter)
+		b.wantPaused(0)
+		b.say(1, "lose", wirepb.Code_OK)
+		b.wantLoser(0)
+	})
+}
+
+func TestBrokenTableNamesTheLimitAndTheFault(t *testing.T) {
+	eachBrittle(t, []string{"pass"}, func(t *testing.T, b brittleTable) {
+		if b.match {
+			return
+		}
+		b.failing.Store("large")
+		b.call("table.move", tableID(1), 1, 1, b.request(1, "pass"))
+		b.wantVoid()
+		if failure := b.shards[0].LastVoided(); failure == nil || !strings.Contains(failure.What, "no player can move") {
+			t.Errorf("the operator is told %+v", failure)
+		}
+		if !slices.ContainsFunc(b.pushed(101), func(p *linkpb.Push) bool { return strings.Contains(string(p.Payload), "exceeded a limit") }) {
+			t.Error("the player is not told of the limit")
+		}
+	})
+}
+
+// Each hang of a Go game uses a core for good, so the leader tries only a few moves, and examines that position only once.
+func TestExaminationHangsAGoGameOnlyAFewTimes(t *testing.T) {
+	eachBrittle(t, strings.Fields("hang1 hang2 hang3 hang4 hang5 hang6 hang7 hang8"), func(t *testing.T, b brittleTable) {
+		if b.kind == "script" || !b.match {
+			return
+		}
+		b.say(1, "!move", wirepb.Code_INTERNAL)
+		time.Sleep(5 * time.Minute)
+		b.wantPaused(1)
+		if n := b.hangs.Load(); n != maxCostly {
+			t.Errorf("%d calls have hung", n)
+		}
+	})
+}
+
+// No input is involved if a script cannot show its unchanged state, so the table does not wait for its deadline.
+func TestScriptThatCannotShowItsStateIsVoidedAtOnce(t *testing.T) {
+	eachBrittle(t, nil, func(t *testing.T, b brittleTable) {
+		if b.kind != "script" || b.match {
+			return
+		}
+		b.say(2, "pass", wirepb.Code_OK)
+		b.failing.Store("view")
+		b.say(1, "pass", wirepb.Code_INTERNAL)
+		b.wantVoid()
+	})
 }

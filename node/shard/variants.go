@@ -27,29 +27,3 @@ func withNumbers(move []byte, factor, summand float64) []byte {
 		return strconv.AppendFloat(nil, n*factor+summand, 'f', -1, 64)
 	})
 }
-
-// losesNumber reports whether other has something else in a place where a JSON move has a number. If a game takes either but fails
-// on the mixture, it compares or computes there, so the number is what it expects.
-func losesNumber(move, other []byte) bool {
-	var a, b any
-	return json.Unmarshal(move, &a) == nil && json.Unmarshal(other, &b) == nil && replacesNumber(a, b)
-}
-
-func replacesNumber(value, other any) (replaces bool) {
-	switch v := value.(type) {
-	case float64:
-		_, isNumber := other.(float64)
-		return !isNumber
-	case []any:
-		items, _ := other.([]any)
-		for i := range min(len(v), len(items)) {
-			replaces = replaces || replacesNumber(v[i], items[i])
-		}
-	case map[string]any:
-		members, _ := other.(map[string]any)
-		for key, member := range members {
-			replaces = replaces || replacesNumber(v[key], member)
-		}
-	}
-	return replaces
-}

@@ -17,15 +17,3 @@ func TestVariantsChangeOnlyNumbers(t *testing.T) {
 		}
 	}
 }
-
-func TestLosesNumber(t *testing.T) {
-	const move = `{"at":[1,2],"by":"a"}`
-	for other, want := range map[string]bool{
-		`{"at":["1",2]}`: true, `{"at":[1,null],"by":"a"}`: true, `{"by":3,"at":[[],2,3]}`: true,
-		`{"at":[3,4,"5"],"by":6}`: false, `{"at":[3]}`: false, `{"pass":true}`: false, `"pass"`: false, `no JSON`: false,
-	} {
-		if got := losesNumber([]byte(move), []byte(other)); got != want {
-			t.Errorf("%s: got %t", other, got)
-		}
-	}
-}

@@ -1,7 +1,6 @@
 package shard
 
 import (
-	"context"
 	"errors"
 	"strings"
 	"time"
@@ -30,15 +29,13 @@ type work struct {
 	trial *table.Trial // nil if the table would refuse the command without asking the game
 }
 
-// caller is a table.Caller for the length of one trial or examination.
-type caller struct {
-	ctx    context.Context
-	worker script.Worker
+// trying returns the Runner for test runs on a worker.
+func (sc *scripts) trying(w script.Worker) table.Runner {
+	return func(t *script.Task) (script.Result, error) {
+		t.AsTrial()
+		return t.Run(sc.ctx, w)
+	}
 }
-
-func (c caller) Run(t *script.Task) (script.Result, error) { return t.Run(c.ctx, c.worker) }
-func (c caller) Suggest(t *script.Task) ([]byte, error)    { return t.Suggest(c.ctx, c.worker) }
-func (c caller) Recompute(t *script.Task) (bool, error)    { return t.Recompute(c.ctx, c.worker) }
 
 // gameAt returns the game of a table, or "" if there is no such table.
 func (s *Shard) gameAt(id game.TableID) (name string, scripted bool) {
@@ -124,9 +121,7 @@ func (sc *scripts) accept(m scriptedMove, w work, o *tablepb.Outcome, growth tab
 	if move == nil {
 		return o
 	}
-	if _, proven := sc.proven.Load(w.game); !proven {
-		sc.proven.Store(w.game, true)
-	}
+	sc.proven.LoadOrStore(w.game, true)
 	if !sc.s.cfg.allows(versions.Trials) {
 		return o
 	}

@@ -74,6 +74,9 @@ func TestQuittersAmongNewcomers(t *testing.T) {
 		{"a player reconnects", fixture{scores: two, active: first}, nil, 2, "0:leave wait 0:return wait 0:end", won},
 		{"a timeout function skips one move", fixture{scores: two, active: first, timeout: true, skips: true}, nil, 1, "wait 0:end", won},
 		{"the opponent resigns after a missed move", fixture{scores: two, active: first, timeout: true, skips: true}, nil, 1, "wait 1:resign", won},
+		{"a draw follows a missed move", fixture{scores: two, active: first, timeout: true, skips: true}, nil, 1, "wait 0:draw 1:draw", "[0 0] []"},
+		{"the opponent of an absent player resigns", fixture{scores: two, active: first, timeout: true, skips: true}, nil, 1, "0:leave wait wait wait 1:resign", "[-73 -73] [0]"},
+		{"the opponent resigns after many missed moves", fixture{scores: two, active: first}, nil, 3, "wait wait wait wait 1:resign", won + "|[-73 -73] [0]"},
 		{"a phase ends after a move", fixture{scores: two, active: first, hurry: true}, nil, 1, "0:pass", won},
 
 		{"no player answers", fixture{scores: three, hurry: true}, nil, 1, "", "[130 62 -110] []|[-110 -110 -110] [0 1 2]"},
@@ -133,6 +136,58 @@ func TestLateBotIsNoQuitter(t *testing.T) {
 		r := f.open(t, versions.TrueResults.Level(), &linkpb.CreateTable{Seats: withBot()})
 		if hands, _ := r.finish(); len(hands[0].Forfeited) > 0 {
 			t.Errorf("hurry = %t: the seats %v have quit", hurry, hands[0].Forfeited)
+		}
+	}
+}
+
+// naming is a game whose hands end with a timeout, and report it as result does.
+type naming struct {
+	game.Game
+	result game.Result
+}
+
+type namingHand struct {
+	game.Hand
+	result game.Result
+}
+
+func (g naming) Traits() game.Traits { return game.TraitsOf(g.Game) }
+
+func (g naming) Deal(s game.Setup) (game.Hand, error) {
+	h, err := g.Game.Deal(s)
+	return namingHand{h, g.result}, err
+}
+
+func (g naming) Restore(snapshot []byte) (game.Hand, error) {
+	h, err := g.Game.Restore(snapshot)
+	return namingHand{h, g.result}, err
+}
+
+func (h namingHand) Timeouts(seats []int) (game.Step, error) { return h.Timeout(seats[0]) }
+
+func (h namingHand) Result() (game.Result, bool) {
+	r, over := h.Hand.Result()
+	if over {
+		r.TimedOut, r.Forfeited, r.Out = h.result.TimedOut, h.result.Forfeited, h.result.Out
+	}
+	return r, over
+}
+
+// Two seats are late. If the hand says that it was lost on time, those that it names have forfeited, and both if it names none.
+func TestWhoForfeitsAHandThatIsLostOnTime(t *testing.T) {
+	for _, c := range []struct {
+		result game.Result
+		want   string
+	}{
+		{game.Result{}, "[]"},
+		{game.Result{TimedOut: true}, "[0 1]"},
+		{game.Result{TimedOut: true, Forfeited: []int{0}}, "[0]"},
+		{game.Result{TimedOut: true, Out: []int{1}}, "[1]"},
+	} {
+		r := fixture{scores: []int64{0, 0, 10}, active: []int{0, 1}, timeout: true}.open(t, versions.TrueResults.Level(), &linkpb.CreateTable{})
+		r.g = naming{r.g, c.result}
+		if hands, _ := r.finish(); fmt.Sprint(hands[0].Forfeited) != c.want {
+			t.Errorf("%+v: the seats %v have forfeited, want %s", c.result, hands[0].Forfeited, c.want)
 		}
 	}
 }

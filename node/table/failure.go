@@ -41,7 +41,10 @@ func (t *Table) attempt(call func() (game.Step, error)) (step game.Step, err err
 	before := t.play.Snapshot()
 	err = try(func() (err error) {
 		if step, err = call(); err == nil && t.policy.TrueResults {
-			t.readHand()
+			t.play.Result() // these calls follow every step, and a game may compute their answers only then
+			for i := range t.seats {
+				t.play.Prompt(i)
+			}
 		}
 		return err
 	})
@@ -59,23 +62,9 @@ func (t *Table) attempt(call func() (game.Step, error)) (step game.Step, err err
 	return game.Step{}, err
 }
 
-// readHand makes the calls that follow every step. A game may compute their answers only then, and fail on them.
-func (t *Table) readHand() {
-	t.play.Result()
-	for i := range t.seats {
-		t.play.Prompt(i)
-	}
-}
-
 // proceed makes a step that no seat has asked for, unless the game fails on it and the culprits forfeit.
 func (t *Table) proceed(what string, call func() (game.Step, error)) {
-	var step game.Step
-	var err error
-	if t.blames() {
-		step, err = t.attempt(call)
-	} else {
-		step, err = call()
-	}
+	step, err := t.attempt(call)
 	if !t.forfeitsAfter(err) {
 		t.meter.must(err, "%s", what)
 		t.emitStep(step)
@@ -171,16 +160,16 @@ func (t *Table) forfeit() {
 
 // noteStuck applies a Stuck command.
 func (t *Table) noteStuck(m *tablepb.Stuck) {
-	if !t.awaits(m.GetPlayer(), m.GetPrompt()) || t.handOver() {
+	if !t.awaits(m.GetPlayer(), m.GetPrompt()) {
 		return
 	}
 	t.cmd.out.changed = true
 	t.seats[t.seats.index(game.PlayerID(m.GetPlayer()))].part.stuck = m.GetPrompt()
 }
 
-// HasStuckPlayer reports whether the table still waits for the prompt of a Stuck command.
-func (t *Table) HasStuckPlayer() bool {
-	return slices.ContainsFunc(t.seats, func(s *seat) bool { return s.part.stuck != 0 && t.awaits(uint64(s.player), s.part.stuck) })
+// hasStuckPlayer reports whether the table still waits for the prompt of a Stuck command. Its next deadline then voids it.
+func (t *Table) hasStuckPlayer() bool {
+	return slices.ContainsFunc(t.seats, func(s *seat) bool { return t.awaits(uint64(s.player), s.part.stuck) })
 }
 
 // stopped reports whether the open hand has just been ended or voided from outside its rules.
@@ -194,13 +183,11 @@ func (t *Table) conclusion(round ending.Round) (o ending.Outcome, result game.Re
 		o, err = round.End(hand, t.cause)
 		return err
 	}
-	switch {
-	case failed:
-	case t.survives() && (t.blames() || t.forgivesEnding()):
+	if t.survives() && (t.blames() || t.forgivesEnding()) {
 		if err := try(end); err != nil {
 			failed, t.cmd.out.Forgiven = true, err.Error()
 		}
-	default:
+	} else if !failed {
 		err = end()
 	}
 	if failed {

@@ -177,6 +177,9 @@ func (h *history) outcome(c *tablepb.Command) *tablepb.Outcome {
 	if err != nil {
 		return &tablepb.Outcome{Base: base, Rejection: uint32(wirepb.Code_NOT_OFFERED)}
 	}
+	if result.Forfeits {
+		return &tablepb.Outcome{Base: base, Forfeits: true}
+	}
 	if h.table.Budgeted() {
 		return &tablepb.Outcome{Base: base, Delta: result.Delta, StateDelta: task.StateDelta(result.State)}
 	}

@@ -9,6 +9,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
 	"teahouse/pkg/game/budget"
+	"teahouse/pkg/game/script"
 	"teahouse/pkg/wire/wirepb"
 )
 
@@ -206,8 +207,8 @@ func (m *meter) load(own game.Hand) int {
 // nearlyFull reports whether the hand is closer to a size limit than one seat can bring it.
 func (t *Table) nearlyFull() bool {
 	load := t.meter.load(t.ownHand())
-	if t.scriptedHand() != nil {
-		load = t.trialTask(0).Load()
+	if h := t.scriptedHand(); h != nil {
+		load = h.Task(t.MatchID().String(), script.Action{Op: script.Bot}, nil).Load()
 	}
 	return load > budget.State-budget.State/32
 }

@@ -62,6 +62,8 @@ func (t *Table) waitDue() uint64 { return clock.Sooner(t.roster.due(), t.invento
 func (t *Table) deadline(d *tablepb.Deadline) {
 	switch {
 	case t.Paused():
+	case t.hasStuckPlayer() && len(t.Due(t.cmd.now)) > 0:
+		broken("no player can move: the game has failed on a player's moves until the deadline")
 	case d.GetDeserted():
 		t.desert(d.GetSteps())
 	case d.GetTimer() == 0:

@@ -23,18 +23,12 @@ import (
 // Failure is how a Go game has failed in a Trial. It matches the errors of a script that fails in the same way.
 type Failure struct {
 	What  string // for the operator
-	Hung  bool   // the call is still running
+	Like  error  // script.ErrException, or script.ErrFailed if the call is still running
 	limit overLimit
 }
 
 func (f *Failure) Error() string { return f.What }
-
-func (f *Failure) Unwrap() error {
-	if f.Hung {
-		return script.ErrFailed
-	}
-	return script.ErrException
-}
+func (f *Failure) Unwrap() error { return f.Like }
 
 // Exceeded returns which limit a failed move has exceeded, in words for players, or "".
 func Exceeded(err error) string {
@@ -100,28 +94,20 @@ func (cmd *command) checkTrial(position uint64) error {
 	return nil
 }
 
-// Caller calls the methods of a task on a script's workers.
-type Caller interface {
-	Run(*script.Task) (script.Result, error)
-	Suggest(*script.Task) ([]byte, error)
-	Recompute(*script.Task) (replaced bool, err error)
-}
+// Runner runs a task on a script's workers. A Go game needs none.
+type Runner func(*script.Task) (script.Result, error)
 
 // Trial is a copy of a table with an open hand, on which the leader tries moves without holding up the shard. It is safe for concurrent use.
 type Trial struct {
-	Base     uint64 // the table's Position
-	Match    bool
-	Scripted bool
 	// Unplayed means that no player has moved in this round.
 	Unplayed bool
-	// TakesStuck means that the table knows the command Stuck, and that the hand has no result yet.
-	TakesStuck bool
+	// Inherited means that another release of a Go game has played the hand so far.
+	Inherited bool
 
-	game      game.Game
-	table     *tablepb.Table
-	fork      game.Hand // nil = the hand is in table
-	record    record
-	inherited bool
+	game   game.Game
+	table  *tablepb.Table
+	fork   game.Hand // nil = the hand is in table
+	record record
 }
 
 // Trial copies a table whose Position is not 0. It calls the game.
@@ -133,9 +119,8 @@ func (t *Table) Trial() *Trial {
 	m.Pending = nil
 	dropEvents(m)
 	return &Trial{
-		Base: t.Position(), Match: t.Correspondence(), Scripted: t.Scripted(), Unplayed: t.policy.FairResults && !t.results.answered,
-		TakesStuck: t.policy.TrueResults && !t.handOver(),
-		game:       t.game, table: m, fork: fork, record: record{packed: t.record.packed, entries: slices.Clip(t.record.entries)}, inherited: t.supervision.inherited,
+		Unplayed: t.policy.FairResults && !t.results.answered, Inherited: t.supervision.inherited,
+		game: t.game, table: m, fork: fork, record: record{packed: t.record.packed, entries: slices.Clip(t.record.entries)},
 	}
 }
 
@@ -160,55 +145,39 @@ func (tr *Trial) copy() (t *Table, err error) {
 	return t, nil
 }
 
-// Move makes the move of a Move or Bot at a log time, and discards the result. w is needed for a script. The error is a *game.Error for a
-// move that is rejected, and matches script.ErrFailed if the game has failed.
-func (tr *Trial) Move(w Caller, c *tablepb.Command, nowMS uint64) (Growth, error) {
+// Move makes the move of a Move or Bot at a log time, concludes the hand if the move ends it, and discards the result. The error is a
+// *game.Error for a move that is rejected, and matches script.ErrFailed if the game has failed.
+func (tr *Trial) Move(run Runner, c *tablepb.Command, nowMS uint64) (Growth, error) {
 	t, err := tr.copy()
 	if err != nil {
 		return Growth{}, err
 	}
-	if !tr.Scripted {
-		return t.rehearse(c, nowMS)
+	g, err := t.rehearse(run, c, nowMS)
+	if err == nil && t.Waiting() {
+		task, _ := t.Task(&tablepb.Command{Body: &tablepb.Command_Step{Step: &tablepb.Step{}}})
+		_, err = run(task)
 	}
-	task, _ := t.Task(c)
-	if task == nil {
-		return Growth{}, errStale
-	}
-	task.AsTrial()
-	task.Elapsed = t.Elapsed(task.Seat(), nowMS)
-	r, err := w.Run(task)
-	if err == nil && r.Concludes {
-		err = tr.Conclude(w, c, r, nowMS)
-	}
-	return Growth{}, err
+	return g, err
 }
 
-// Conclude returns the error with which a script fails to conclude the hand that a move has ended. r is the result of the move's task.
-func (tr *Trial) Conclude(w Caller, c *tablepb.Command, r script.Result, nowMS uint64) error {
-	t, err := tr.copy()
-	if err != nil {
-		return nil
+// rehearse applies a command to a copy of a table, as apply would up to the end of the hand. A script first computes a missing Outcome.
+func (t *Table) rehearse(run Runner, c *tablepb.Command, nowMS uint64) (g Growth, err error) {
+	if task, base := t.Task(c); task != nil && c.GetOutcome() == nil {
+		task.Elapsed = t.Elapsed(task.Seat(), nowMS)
+		r, err := run(task)
+		if err != nil {
+			return g, err
+		}
+		c = &tablepb.Command{Body: c.GetBody(), Outcome: &tablepb.Outcome{Base: base, Delta: r.Delta, State: r.State}}
 	}
-	_, err = t.rehearse(&tablepb.Command{Body: c.GetBody(), Outcome: &tablepb.Outcome{Base: tr.Base, Delta: r.Delta, State: r.State}}, nowMS)
-	if err != nil || !t.Waiting() { // the table itself will tell why it does not take the move
-		return nil
-	}
-	task, _ := t.Task(&tablepb.Command{Body: &tablepb.Command_Step{Step: &tablepb.Step{}}})
-	_, err = w.Run(task)
-	if errors.Is(err, script.ErrUnavailable) { // the move is computed, and the conclusion can wait for a worker
-		return nil
-	}
-	return err
-}
-
-// rehearse applies a move to a copy of a table, as apply would up to the end of the hand.
-func (t *Table) rehearse(c *tablepb.Command, nowMS uint64) (g Growth, err error) {
 	defer func() {
-		p := recover()
-		if _, long := p.(tooLong); p != nil && !long { // a hand that has become too long is no fault of this move
-			_, hung := p.(*panics.Hang)
+		switch p := recover().(type) {
+		case nil, tooLong: // a hand that has become too long is no fault of this move
+		case *panics.Hang:
+			err = &Failure{What: describe(p), Like: script.ErrFailed}
+		default:
 			limit, _ := p.(overLimit)
-			err = &Failure{What: describe(p), Hung: hung, limit: limit}
+			err = &Failure{What: describe(p), Like: script.ErrException, limit: limit}
 		}
 	}()
 	nowMS = t.match.matchTime(nowMS)
@@ -219,7 +188,7 @@ func (t *Table) rehearse(c *tablepb.Command, nowMS uint64) (g Growth, err error)
 	switch r := cmp.Or(t.cmd.out.Reply, &Reply{}); r.Code { // a deadline has no reply
 	case wirepb.Code_OK:
 	case wirepb.Code_INTERNAL: // the error has no code, so it is no refusal
-		return g, &Failure{What: r.Detail}
+		return g, &Failure{What: r.Detail, Like: script.ErrException}
 	default:
 		return g, game.Errorf(r.Code, "%s", strings.TrimPrefix(r.Detail, r.Code.String()+": "))
 	}
@@ -233,47 +202,46 @@ func (t *Table) rehearse(c *tablepb.Command, nowMS uint64) (g Growth, err error)
 	return g, nil
 }
 
-// Awaited is a player's seat that the table waits for, with the moves that can show whether the game lets it move.
+// Awaited is a seat whose player must move, with the moves that can show whether the game lets it.
 type Awaited struct {
-	Seat     int
-	Optional bool // the player need not move
-	Full     bool // the state or a view is nearly at its limit
-	Listed   []json.RawMessage
-
-	move *tablepb.Move // without its content
+	Move    *tablepb.Move     // the player's next move, without its content
+	Full    bool              // the state or a view is nearly at its limit
+	Offered []json.RawMessage // the moves that the game lists, or else that of a Go game's bot
+	Latest  [][]byte          // the hand's last accepted move, and the seat's own
+	Bot     *script.Task      // nil for a Go game
 }
 
-// Played is a move that a player has made.
-type Played struct {
-	Seat int
-	Move []byte
-}
-
-// nextMove returns the seat's answer to its open prompt.
-func (s *seat) nextMove(move []byte) *tablepb.Move {
-	return &tablepb.Move{Player: uint64(s.player), Epoch: s.epoch, Number: s.number + 1, Prompt: s.Prompt.Number, Move: move}
-}
-
-// Command returns the command with which the player would make a move.
-func (s *Awaited) Command(move []byte) *tablepb.Command {
-	m := proto.CloneOf(s.move)
-	m.Move = move
+// nextMove returns the command with which the seat, whose index is i, answers its open prompt.
+func (s *seat) nextMove(i int, move []byte) *tablepb.Command {
+	if s.Bot {
+		return &tablepb.Command{Body: &tablepb.Command_Bot{Bot: &tablepb.Bot{Seat: uint32(i), Prompt: s.Prompt.Number, Move: move}}}
+	}
+	m := &tablepb.Move{Player: uint64(s.player), Epoch: s.epoch, Number: s.number + 1, Prompt: s.Prompt.Number, Move: move}
 	return &tablepb.Command{Body: &tablepb.Command_Move{Move: m}}
 }
 
-// Awaited returns a player's seat, or nil if it has no open prompt.
+// Awaited returns a player's seat, or nil if the player need not move. It calls a Go game's bot.
 func (tr *Trial) Awaited(player uint64) (a *Awaited) {
 	t, err := tr.copy()
 	if err != nil {
 		return nil
 	}
 	i, s, err := t.seatOf(player)
-	if err != nil || !t.awaits(player, s.Prompt.Number) {
+	if err != nil || !t.awaits(player, s.Prompt.Number) || s.Prompt.Optional {
 		return nil
 	}
 	t.Inspect(func() {
-		listed, _ := listedMoves(t.opened, t.play.Prompt(i).Payload)
-		a = &Awaited{Seat: i, Optional: s.Prompt.Optional, Full: t.nearlyFull(), Listed: listed, move: s.nextMove(nil)}
+		prompt := t.play.Prompt(i).Payload
+		a = &Awaited{Move: s.nextMove(i, nil).GetMove(), Full: t.nearlyFull(), Latest: tr.latestMoves(i)}
+		a.Offered, _ = listedMoves(t.opened, prompt)
+		if h := t.scriptedHand(); h != nil {
+			a.Bot = h.Task(t.MatchID().String(), script.Action{Op: script.Bot, Seat: i}, nil)
+			a.Bot.AsTrial()
+		} else if len(a.Offered) == 0 && !game.TraitsOf(t.game).NoBots {
+			if move, _ := t.game.Think(t.rules, t.play.View(i), prompt, game.Middle); move != nil {
+				a.Offered = append(a.Offered, move)
+			}
+		}
 	})
 	return a
 }
@@ -287,33 +255,18 @@ func listedMoves(o *wirepb.Opened, payload []byte) (moves []json.RawMessage, ok 
 	return prompt.Moves, prompt.Moves != nil
 }
 
-// Played returns the moves that players have made in the hand, newest first.
-func (tr *Trial) Played() (all []Played) {
+func (tr *Trial) latestMoves(seat int) (moves [][]byte) {
 	for _, e := range slices.Backward(tr.record.all()) {
 		var c tablepb.Command
-		if e.GetKind() == wirepb.ArchiveEntry_MOVE && e.GetPrompt() != 0 && proto.Unmarshal(e.GetCommand(), &c) == nil {
-			all = append(all, Played{int(e.GetSeat()), c.GetMove().GetMove()})
+		own := int(e.GetSeat()) == seat
+		wanted := own || len(moves) == 0
+		if wanted && e.GetKind() == wirepb.ArchiveEntry_MOVE && e.GetPrompt() != 0 && proto.Unmarshal(e.GetCommand(), &c) == nil {
+			if moves = append(moves, c.GetMove().GetMove()); own {
+				break
+			}
 		}
 	}
-	return all
-}
-
-// Suggest returns the move of the game's bot for a seat, or nil if there is none.
-func (tr *Trial) Suggest(w Caller, s *Awaited) (move []byte) {
-	t, err := tr.copy()
-	if err != nil {
-		return nil
-	}
-	if tr.Scripted {
-		move, _ = w.Suggest(t.trialTask(s.Seat))
-		return move
-	}
-	if !game.TraitsOf(t.game).NoBots {
-		t.Inspect(func() {
-			move, _ = t.game.Think(t.rules, t.play.View(s.Seat), t.play.Prompt(s.Seat).Payload, game.Middle)
-		})
-	}
-	return move
+	return moves
 }
 
 // repeatSteps is the most steps that Repeat plays.
@@ -321,7 +274,7 @@ const repeatSteps = 64
 
 // Repeat deals the hand again on a copy, and lets the seats take turns. The first move is first, and every later one is then, until
 // the game rejects one or the hand ends. Repeat reports whether the game has accepted the first move, and how it has failed.
-func (tr *Trial) Repeat(w Caller, first, then []byte, nowMS uint64) (accepted bool, err error) {
+func (tr *Trial) Repeat(run Runner, first, then []byte, nowMS uint64) (accepted bool, err error) {
 	t, err := tr.copy()
 	if err != nil {
 		return false, err
@@ -340,15 +293,7 @@ func (tr *Trial) Repeat(w Caller, first, then []byte, nowMS uint64) (accepted bo
 		if c.GetDeadline() != nil {
 			nowMS, _ = t.NextDeadline()
 		}
-		if task, base := t.Task(c); task != nil {
-			task.AsTrial()
-			r, err := w.Run(task)
-			if err != nil {
-				return accepted, err
-			}
-			c.Outcome = &tablepb.Outcome{Base: base, Delta: r.Delta, State: r.State}
-		}
-		_, err = t.rehearse(c, nowMS)
+		_, err = t.rehearse(run, c, nowMS)
 		if err == nil && (c.GetMove() != nil || c.GetBot() != nil) {
 			accepted, move = true, then
 		}
@@ -363,12 +308,8 @@ func (t *Table) nextRepetition(step int, move []byte) *tablepb.Command {
 	}
 	for n := range t.seats {
 		i := (step + n) % len(t.seats)
-		switch s := t.seats[i]; {
-		case s.Prompt.Number == 0 || s.Gone():
-		case s.Bot:
-			return &tablepb.Command{Body: &tablepb.Command_Bot{Bot: &tablepb.Bot{Seat: uint32(i), Prompt: s.Prompt.Number, Move: move}}}
-		default:
-			return &tablepb.Command{Body: &tablepb.Command_Move{Move: s.nextMove(move)}}
+		if s := t.seats[i]; s.Prompt.Number != 0 && !s.Gone() {
+			return s.nextMove(i, move)
 		}
 	}
 	at, _ := t.NextDeadline()
@@ -376,20 +317,4 @@ func (t *Table) nextRepetition(step int, move []byte) *tablepb.Command {
 		return &tablepb.Command{Body: &tablepb.Command_Deadline{Deadline: due[0]}}
 	}
 	return nil
-}
-
-// Recompute has the game compute the position again, which involves no player's input. replaced reports whether another release has
-// played the hand so far.
-func (tr *Trial) Recompute(w Caller) (replaced bool, err error) {
-	t, err := tr.copy()
-	if err != nil || !tr.Scripted {
-		return tr.inherited, err
-	}
-	return w.Recompute(t.trialTask(0))
-}
-
-func (t *Table) trialTask(seat int) *script.Task {
-	task := t.scriptedHand().Task(t.MatchID().String(), script.Action{Op: script.Bot, Seat: seat}, nil)
-	task.AsTrial()
-	return task
 }

@@ -33,6 +33,7 @@ func TestOnlyAdds(t *testing.T) {
 		{`{"order":"16"}`, `{"order":"17"}`, true},
 		{`{"order":"16"}`, `{"order":""}`, false},
 		{`{"order":"16"}`, `{}`, false},
+		{`{"order":"16"}`, `{"order":17}`, false},
 		{`{"gems":16}`, `{"gems":"none"}`, false},
 	} {
 		if got := declared.OnlyAdds([]byte(c.before), []byte(c.after)); got != c.want {
@@ -91,6 +92,9 @@ func TestMergeKeepsBothWrites(t *testing.T) {
 		{`{"x":1,"y":1}`, `{"x":1,"y":2,"z":1}`, `"set":{"a":{"y":3}}`, `{"y":4,"z":1}`, false},
 		{`{"x":null}`, `{"x":null,"y":1}`, `"set":{"a":{"x":null,"z":1}}`, `{"x":null,"y":1,"z":1}`, false},
 		{`{"x":1}`, `{"x":0}`, `"set":{"a":{}}`, notOwned, false},
+		{`{"x":null,"y":1}`, `{"y":2}`, `"set":{"a":{"x":null,"y":1}}`, `{"y":2}`, false},
+		{`{"x":"hat","y":1}`, `{"x":"hat","y":2}`, `"set":{"a":{"x":"cap","y":1}}`, `{"x":"cap","y":2}`, false},
+		{`"hat"`, `"cap"`, `"set":{"a":"hat"}`, `"cap"`, false},
 		{`true`, `false`, `"set":{"a":false}`, notOwned, false},
 		{`"rocket"`, `""`, `"set":{"a":null}`, notOwned, false},
 		{`"hat"`, `""`, `"set":{"a":"cap"}`, `"cap"`, false},

@@ -38,10 +38,6 @@ func (t *Task) Recompute(ctx context.Context, w Worker) (replaced bool, err erro
 	if err != nil {
 		return false, err
 	}
-	return r.recompute()
-}
-
-func (r *run) recompute() (replaced bool, err error) {
 	request := r.request
 	request.Op, request.Move, request.Late, request.Ending = check, nil, nil, nil
 	if !r.w.Describe().Checks { // the setup is the only other call that needs no move
@@ -59,6 +55,6 @@ func (r *run) survives(err error) bool {
 	if !r.AtTable || !errors.Is(err, ErrFailed) {
 		return false
 	}
-	_, err = r.recompute()
+	_, err = r.Recompute(r.ctx, r.w)
 	return err == nil
 }

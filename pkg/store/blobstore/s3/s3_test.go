@@ -2,6 +2,8 @@ package s3_test
 
 import (
 	"errors"
+	"fmt"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"sync/atomic"
@@ -82,5 +84,48 @@ func TestAddresses(t *testing.T) {
 		if _, err := s3.Open(address, ""); err == nil {
 			t.Errorf("%q was taken", address)
 		}
+	}
+}
+
+func TestWhichFailuresAreTemporary(t *testing.T) {
+	isolate(t)
+	t.Setenv("AWS_ACCESS_KEY_ID", "key")
+	t.Setenv("AWS_SECRET_ACCESS_KEY", "secret")
+	const hangsUp = 0
+	for _, c := range []struct {
+		status    int
+		body      string
+		temporary bool
+	}{
+		{http.StatusServiceUnavailable, "", true},
+		{http.StatusTooManyRequests, "", true},
+		{http.StatusRequestTimeout, "", true},
+		{http.StatusBadRequest, "<Error><Code>RequestTimeout</Code></Error>", true},
+		{hangsUp, "", true},
+		{http.StatusOK, "", true}, // the body is cut off
+		{http.StatusOK, "not the object", false},
+		{http.StatusForbidden, "", false},
+		{http.StatusNotFound, "", false},
+	} {
+		service := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			if c.status == hangsUp {
+				panic(http.ErrAbortHandler)
+			}
+			if c.status == http.StatusOK {
+				w.Header().Set("Content-Length", fmt.Sprint(max(len(c.body), 1)))
+				w.Header().Set("Last-Modified", "Mon, 02 Jan 2006 15:04:05 GMT")
+			}
+			w.WriteHeader(c.status)
+			fmt.Fprint(w, c.body)
+		}))
+		body, err := open(t, "s3://hands?region=r&endpoint="+service.URL, "c").Get(t.Context(), blobstore.ID{}, 0, -1)
+		if err == nil {
+			_, err = io.ReadAll(body)
+			body.Close()
+		}
+		if err == nil || s3.Temporary(err) != c.temporary {
+			t.Errorf("%+v: %v", c, err)
+		}
+		service.Close()
 	}
 }
