@@ -25,7 +25,7 @@ END
 progress() {
   local log
   for log in "$dir"/swarm-*.log; do
-    [[ $(grep 's left' "$log" | tail -1) =~ $1 ]] || return 1
+    [[ $(grep 'playing  ' "$log" | tail -1) =~ $1 ]] || return 1
   done
 }
 
@@ -61,9 +61,9 @@ results=()
 for ((i = 1; i <= swarms; i++)); do
   : >"$dir/swarm-$i.log"
   GOGC=200 "$bin/bench" swarm "${state[@]}" --players $((players * i / swarms - players * (i - 1) / swarms)) --arrival-rate 1000 --pace "${pace}ms" \
-    --seed "$i" --from "127.$i.0.0/20" --duration 1h --hurry --grace "$grace" --json "$dir/swarm-$i.json" >"$dir/swarm-$i.log" 2>&1 </dev/null &
+    --seed "$i" --from "127.$i.0.0/20" --duration 0 --hurry --grace "$grace" --json "$dir/swarm-$i.json" >"$dir/swarm-$i.log" 2>&1 </dev/null &
   running+=($!) results+=("$dir/swarm-$i.json")
-  await $! "$dir/swarm-$i.log" 's left'
+  await $! "$dir/swarm-$i.log" 'playing  '
 done
 sleep 5
 

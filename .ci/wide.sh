@@ -24,7 +24,7 @@ hands() { awk 'match($0, /[0-9]+ hands/) { last = substr($0, RSTART) } END { pri
 start "$dir" --nodes "$nodes" --gateways 4
 balanced
 : >"$dir/swarm.log"
-"$bin/bench" swarm "${state[@]}" --players $((8 * nodes)) --pace 300ms --duration 1h --hurry --grace 10m --json "$dir/swarm.json" >"$dir/swarm.log" 2>&1 </dev/null &
+"$bin/bench" swarm "${state[@]}" --players $((8 * nodes)) --pace 300ms --duration 0 --hurry --grace 10m --json "$dir/swarm.json" >"$dir/swarm.log" 2>&1 </dev/null &
 running=($!)
 recovered "the start"
 

@@ -50,6 +50,11 @@ type Result struct {
 	NewerTables    int             // not replayed, because they played a later version of the game, or used features of a later release
 	WithheldTables int             // not replayed, because their downloaded archives lack private data
 	Anonymous      int             // events compared without the identities of unseated players, which a downloaded archive lacks
+	Passed         int             // prompts that timed out because a player script left them unanswered
+	Records        report.Records  // of the replayed hands
+
+	// Of the received signals, the unknown ones have no sender's log, and the confirmed ones have had their audience checked.
+	SignalsReceived, SignalsUnknown, SignalsConfirmed int
 }
 
 // maxNotes limits the notes of a Result. Further findings are still counted.
@@ -65,6 +70,11 @@ func (r *Result) Add(o Result) {
 	r.NewerTables += o.NewerTables
 	r.WithheldTables += o.WithheldTables
 	r.Anonymous += o.Anonymous
+	r.Passed += o.Passed
+	r.Records.Add(o.Records)
+	r.SignalsReceived += o.SignalsReceived
+	r.SignalsUnknown += o.SignalsUnknown
+	r.SignalsConfirmed += o.SignalsConfirmed
 	r.Scripted = r.Scripted || o.Scripted
 	r.Unreachable = append(r.Unreachable, o.Unreachable...)
 	r.Notes = append(r.Notes, o.Notes[:min(len(o.Notes), maxNotes-len(r.Notes))]...)
@@ -95,6 +105,7 @@ func (c *checker) checkRound() error {
 		c.replay(hand)
 		c.settlement(hand)
 	}
+	c.checkAudiences()
 	c.finalTotals(finished)
 	c.rest(len(finished))
 	if !c.over || c.blind {

@@ -24,6 +24,9 @@ type Seat struct {
 	Moves  []Move
 	// AutoPlay says that the client could not choose moves and left the seat to auto-play.
 	AutoPlay bool
+	// Passed has the prompts that a player script has seen, and has not answered with a legal move.
+	Passed  []uint64
+	Signals Listener
 }
 
 // Move is a move that the client has sent.

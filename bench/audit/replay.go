@@ -42,6 +42,14 @@ func (c *checker) replay(hand uint32) {
 		c.note("table %v hand %d: %v", c.table.ID, hand, err)
 	}
 	r.end()
+	r.measure(archive)
+}
+
+// measure adds the hand's sizes. Several audits may see a hand at an open table, so only the means have a meaning.
+func (r *replayed) measure(archive []byte) {
+	if r.last != nil && r.last.Hand() != nil && !r.c.table.Unscored && !r.c.table.Hands[r.hand].Downloaded { // a download is smaller than the stored record
+		r.c.Records.Add(report.Records{Hands: 1, Moves: r.moves, Bytes: len(archive), StateBytes: len(r.last.Hand().Snapshot())})
+	}
 }
 
 // replayed is a hand during its replay.
@@ -51,6 +59,8 @@ type replayed struct {
 	seats []*place
 	views []view
 	begun time.Duration // latest send time of the moves replayed so far
+	moves int           // of all players
+	last  *table.Table  // the replay's table; nil = there is no replay
 }
 
 // place is the position of one of our seats in the replay.
@@ -114,6 +124,10 @@ func (r *replayed) begin(archive []byte) error {
 
 // entry checks the effects of one archive entry on our seats.
 func (r *replayed) entry(e *wirepb.ArchiveEntry, t *table.Table) {
+	r.last = t
+	if e.GetKind() == wirepb.ArchiveEntry_MOVE && e.GetPrompt() != 0 {
+		r.moves++
+	}
 	for _, p := range r.seats {
 		r.answer(p, e)
 		for _, late := range t.Timeouts() {
@@ -189,6 +203,10 @@ func (r *replayed) timedOut(p *place, prompt uint64) {
 		return
 	}
 	r.c.lostTurn(p.seatCheck, prompt, p.reach.last+1)
+	if slices.Contains(p.Passed, prompt) {
+		r.c.Passed++
+		return
+	}
 	payload, known := p.Stream.at(prompt)
 	var m wirepb.TableEvent
 	if !known || proto.Unmarshal(payload, &m) != nil || m.GetPrompt() == nil {

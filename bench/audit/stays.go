@@ -37,6 +37,7 @@ func (c *checker) checkStays(fetch func(hands []uint32) (map[uint32]Hand, error)
 	for _, hand := range hands {
 		c.checkOpenHand(hand, stays)
 	}
+	c.checkAudiences()
 	for _, s := range stays {
 		c.checkOwnMessages(s)
 	}

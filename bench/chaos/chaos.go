@@ -31,6 +31,7 @@ import (
 	"teahouse/bench/report"
 	"teahouse/deploy/cluster"
 	"teahouse/deploy/systest/netlab"
+	nodehost "teahouse/node/host"
 )
 
 // Config describes the load and the faults. Executable, Dir and Plan must be set.
@@ -39,7 +40,8 @@ type Config struct {
 	Dir        string // an empty directory
 	Plan       Plan
 	Play       swarm.Play
-	Queues     string // the cluster's queues.json; see cluster.Config
+	Games      []string // commands of scripted games for the cluster
+	Queues     string   // the cluster's queues.json; see cluster.Config
 
 	Front           string        // how the gateways share one address, such as FrontProxy; "" = players get every gateway's address
 	Nodes, Gateways int           // default 3 and 2
@@ -139,7 +141,7 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 		return r, err
 	}
 	c, err := fresh.Start(ctx, cfg.Dir, cluster.Config{
-		GatewayFlags: front.flags, Queues: cfg.Queues,
+		GatewayFlags: front.flags, Queues: cfg.Queues, Scripts: nodehost.Scripts{Commands: cfg.Games},
 		Executable: cfg.Executable, Nodes: cfg.Nodes, Gateways: cfg.Gateways, Database: cluster.MariaDB, Sync: true,
 		Hosts: hosts{lab}, Trust: []netip.Prefix{netip.PrefixFrom(here.Addr(), 32)},
 	})
@@ -159,7 +161,7 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	last := cfg.Plan.Steps[len(cfg.Plan.Steps)-1].At
 	timeline := new(report.Recorder)
 	s, err := swarm.New(swarm.Config{
-		Timeline: timeline, Progress: cfg.Progress, Queue: cfg.Play.Queue, Mode: cfg.Play.Mode, Binary: cfg.Play.Binary,
+		Timeline: timeline, Progress: cfg.Progress, Queue: cfg.Play.Queue, Mode: cfg.Play.Mode, Binary: cfg.Play.Binary, Player: cfg.Play.Player,
 		State: c.File, Addr: front.addr, Players: cfg.Players, Pace: cfg.Pace, Hurry: true, Seed: cfg.Seed, Duration: last + Calm, UntilStop: true, Logger: cfg.Logger,
 	})
 	if err != nil {
@@ -198,6 +200,7 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 	p := play{cfg: cfg, lab: lab, client: client, swarm: s, watch: &watch, timeline: timeline}
 	p.crowd.cfg = swarm.Config{State: c.File, Addr: front.addr, Players: 9 * cfg.Players, Hands: crowdHands, Pace: cfg.Pace, Duration: last + Calm}
 	p.crowd.cfg.Queue, p.crowd.cfg.Mode, p.crowd.cfg.Binary = cfg.Play.Queue, cfg.Play.Mode, cfg.Play.Binary
+	p.crowd.cfg.Player = cfg.Play.Player
 	if cfg.Queues != "" || cmp.Or(cfg.Play.Queue, "bench") != "bench" {
 		p.crowd.cfg.Hands = 1 // like the swarm: other queues may not offer longer rounds
 	}
@@ -232,7 +235,7 @@ func Run(ctx context.Context, cfg Config) (r Result, err error) {
 		return r, err
 	}
 	if len(r.Sections) == 0 {
-		return r, cmp.Or(parent.Err(), errors.New("chaos: too few moves were made to start injecting faults"))
+		return r, cmp.Or(parent.Err(), summary.Incomplete(), errors.New("chaos: too few moves were made to start injecting faults"))
 	}
 	lab.Mend()
 	resting, over := context.WithTimeout(parent, patience)

@@ -85,7 +85,7 @@ func (p *play) run(ctx context.Context) ([]Section, error) {
 	}
 }
 
-// warm waits for half as many moves as there are players: a fault on an idle cluster would show nothing.
+// warm waits for half as many moves or signals as there are players: a fault on an idle cluster would show nothing.
 func (p *play) warm(ctx context.Context) bool {
 	select {
 	case <-p.swarm.Playing():
@@ -93,7 +93,7 @@ func (p *play) warm(ctx context.Context) bool {
 	}
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	for ctx.Err() == nil && p.swarm.Moves() < p.cfg.Players/2 {
+	for ctx.Err() == nil && p.swarm.Actions() < p.cfg.Players/2 {
 		time.Sleep(20 * time.Millisecond)
 	}
 	return ctx.Err() == nil

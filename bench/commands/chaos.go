@@ -32,7 +32,7 @@ process faults from a plan. Requires Linux, root and MariaDB. A plan is a file o
 
 ` + described(),
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
-			if err := report.CheckMeasurable(files.thresholds, "overlap due_p99"); err != nil {
+			if err := report.CheckMeasurable(files.thresholds, "overlap due_p99"+needingScript(cfg.Play.Player)); err != nil {
 				return err
 			}
 			run := report.Begin()
@@ -101,6 +101,8 @@ process faults from a plan. Requires Linux, root and MariaDB. A plan is a file o
 	flags.StringVar(&cfg.Front, "front", "", "`KIND` of shared address in front of two gateways: haproxy, address (a virtual IP that plan steps move) or name (a "+
 		"DNS name with both addresses)")
 	playFlags(cmd, &cfg.Play.Queue, &cfg.Play.Mode, &cfg.Play.Binary, startedBinary)
+	playerFlag(cmd, &cfg.Play.Player)
+	flags.StringArrayVar(&cfg.Games, "game", nil, "`COMMAND` of a scripted game for the cluster, such as \"node main.js\"; repeatable")
 	queuesFlag(cmd, &cfg.Queues)
 	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean think time, exponentially distributed; 0 = no delay")
 	flags.Uint64Var(&cfg.Seed, "seed", 1, "random seed for the network and think times")

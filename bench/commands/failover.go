@@ -25,7 +25,7 @@ func failoverCommand(p *process.Process) *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			const unmeasured = `overlap recovery due_p99 match_wait_p50 match_wait_p99 seated_p99 hand_wait_p99 generator_lag peak_players
 				moves_per_second elections refused cpu_gateways cpu_nodes memory_gateways memory_nodes`
-			if err := report.CheckMeasurable(files.thresholds, unmeasured); err != nil {
+			if err := report.CheckMeasurable(files.thresholds, unmeasured+" signals_per_second"+needingScript(cfg.Play.Player)); err != nil {
 				return err
 			}
 			run := report.Begin()
@@ -87,6 +87,7 @@ func failoverCommand(p *process.Process) *cobra.Command {
 		"gateway, database, registry or all (at once)")
 	flags.IntVar(&cfg.Players, "players", 200, "players")
 	playFlags(cmd, &cfg.Play.Queue, &cfg.Play.Mode, &cfg.Play.Binary, runningBinary)
+	playerFlag(cmd, &cfg.Play.Player)
 	flags.Uint32Var(&cfg.Hands, "hands", 1, "hands per round; no round can finish while the database is down")
 	flags.DurationVar(&cfg.Pace, "pace", 200*time.Millisecond, "mean think time, exponentially distributed; 0 = no delay")
 	flags.Uint64Var(&cfg.Seed, "seed", 1, "random seed for the choice of process and think times")
@@ -132,6 +133,9 @@ func printResult(out io.Writer, r failover.Result) {
 	fmt.Fprintf(out, "\n%d tries (%s, %s), %d more hit no move in flight\n", len(r.Tries), r.Role, r.Fault, len(r.Repeated))
 	fmt.Fprintf(out, "detected     %v\nnew leader   %v\nall leaders  %v\nlongest gap  %v\n  at fault   %v\n  at return  %v\nlongest wait %v\n",
 		r.Detection, r.Leader, r.All, r.Gap, r.FaultGap, r.BackGap, r.Longest)
+	for _, row := range r.Signals.Rows() {
+		fmt.Fprintf(out, "%-12s %s\n", row[0], row[1])
+	}
 	for _, t := range r.Turns {
 		fmt.Fprintln(out, t)
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/bench/load/swarm"
+	"teahouse/bench/report"
 )
 
 // playFlags adds the flags that choose what simulated players play. binaryUse is appended to the help of --binary.
@@ -15,6 +16,19 @@ func playFlags(cmd *cobra.Command, queue, mode, binary *string, binaryUse string
 	flags.StringVar(queue, "queue", "bench", "queue to join")
 	flags.StringVar(mode, "mode", "", "mode to play, such as xuezhan, xueliu, gomoku or your own game's (default: the queue's first)")
 	flags.StringVar(binary, "binary", "", "node binary `FILE` with your own game, whose rules choose moves and replay hands"+binaryUse)
+}
+
+// playerFlag adds --player.
+func playerFlag(cmd *cobra.Command, command *string) {
+	cmd.Flags().StringVar(command, "player", "", "`COMMAND` of a script that decides what the players do, such as \"node player.js\" (default: a listed move, or else that of the game's bot)")
+}
+
+// needingScript returns the figures that a run with this --player cannot measure.
+func needingScript(command string) string {
+	if command == "" {
+		return report.SignalFigures
+	}
+	return ""
 }
 
 // Suffixes for the help text of --binary.

@@ -209,24 +209,32 @@ func chaosResult(r chaos.Result) result {
 	p.Tables = append([]page.Table{steps}, p.Tables...)
 	judged := r.Summary
 	judged.Turnout.InLine = 0 // a plan's faults are meant to hold players up, but not beyond its end
+	doubts := judged.Doubts()
+	if r.Interrupted {
+		doubts.Unplayed = errInterrupted
+	}
 	return result{
-		raw: r, page: p, figures: judged.Measured(), doubts: judged.Doubts(), notAudited: judged.NotAudited,
+		raw: r, page: p, figures: judged.Measured(), doubts: doubts, notAudited: judged.NotAudited,
 		load: report.Load{Players: judged.Players, Seconds: judged.DurationS},
 	}
 }
 
 // failoverResult has the figures of all tries together.
 func failoverResult(r failover.Result) result {
-	all := report.Summary{MoveLatencyMS: r.Latency}
+	all := report.Summary{MoveLatencyMS: r.Latency, Signals: r.Signals}
 	tries := page.Table{
 		Title: "Tries", Note: "times in milliseconds from the fault", Head: []string{"Victim", "fault", "noticed", "new leader", "all leaders", "longest gap", "longest wait", "in flight", "lost connections", "audit"},
 	}
 	held := r.Held()
 	var doubts report.Doubts
+	if r.Interrupted {
+		doubts.Unplayed = errInterrupted
+	}
 	for _, t := range append(append([]failover.Try(nil), r.Tries...), r.Repeated...) {
 		t.Turnout.InLine = 0 // the fault is meant to hold players up, but not beyond the try's end
 		doubts.Unplayed = cmp.Or(doubts.Unplayed, t.Turnout.Shortfall())
 		all.GeneratorShort = all.GeneratorShort || t.GeneratorShort
+		all.ScriptLimit = cmp.Or(all.ScriptLimit, t.ScriptLimit)
 		all.MovesAcked += t.Moves
 		all.HandsFinished += t.Hands
 		all.Disconnects += t.Disconnects
@@ -251,6 +259,11 @@ func failoverResult(r failover.Result) result {
 	}
 	if !held {
 		p.Verdict = "A guarantee was violated"
+	} else if r.Interrupted {
+		p.Held, p.Verdict = false, "Interrupted before its end"
+	}
+	if r.Signals.Any() {
+		p.Tables = append(p.Tables, page.Table{Title: "Signals", Rows: r.Signals.Rows()})
 	}
 	figures := all.Measured()
 	for _, unknown := range []string{"match_wait_p50", "match_wait_p99", "players_waiting", "turns_lost", "moves_per_second", "refused"} {

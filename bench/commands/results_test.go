@@ -53,7 +53,9 @@ func TestThresholdNeedsARecordedFigure(t *testing.T) {
 		{`"plan": "p", "sections": [], "summary": {` + swarm + `}`, "disconnects=0", "players_waiting=0 turns_lost=0"},
 		{queue, "disconnects=0 moves=9", "players_waiting=0"},
 		{queue + "," + release7, "players_waiting=0", ""},
-		{`"duration_s": 30, "moves_acked": 0, "longest_gap_ms": 0, "audit": {}`, "moves=0", "longest_gap<5"},
+		{`"duration_s": 30, "moves_acked": 0, "longest_gap_ms": 0, "audit": {}`, "", "longest_gap<5"},
+		{`"fault": "kill", "tries": [{"moves_acked": 5}]`, "moves=5", "signals_lost<1"},
+		{`"players": 8, "limit": {}, "swarm": {}, "held": {"signals": {"sent": 9, "sent_per_s": 3}}`, "peak_players=8 signals_per_second=3", "signal_p99<5"},
 		{`"duration_s": 0, "moves_acked": 0, "audit": {}, "disconnects": 0, "error": "no gateway"`, "", "disconnects=0"},
 		{`"fault": "kill", "tries": null`, "", "disconnects=0 longest_outage<5"},
 	} {
@@ -166,5 +168,23 @@ func TestProgressLeavesOutPlayersWhoAreCutOff(t *testing.T) {
 	progress(out)(swarm.Progress{Players: 24, Out: 20})
 	if text, _ := os.ReadFile(out.Name()); !strings.Contains(string(text), " 4 of 24 players") {
 		t.Errorf("%s", text)
+	}
+}
+
+func TestIncompleteRunPassesNoGate(t *testing.T) {
+	const played = `"duration_s": 30, "hands_finished": 5, "audit": {}, "moves_acked": `
+	for saved, want := range map[string]string{
+		played + `0`:                        "made no move",
+		played + `9, "stopped_early": true`: "stopped before its end",
+		`"fault": "kill", "tries": [{"moves_acked": 5}], "interrupted": true`:            "nterrupted",
+		`"plan": "p", "sections": [], "interrupted": true, "summary": {` + played + `9}`: "nterrupted",
+		`"players": 8, "limit": {}, "swarm": {` + played + `9}, "error": "interrupted"`:  "ended early",
+	} {
+		file := writeFile(t, "run.json", "{"+saved+"}")
+		_, err := runBench("report", file, "--threshold", "moves>=0")
+		r, _, _ := readResult(file)
+		if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(r.page.Failure(), want) {
+			t.Errorf("{%s}: %v; the page says %q", saved, err, r.page.Failure())
+		}
 	}
 }

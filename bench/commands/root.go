@@ -84,7 +84,7 @@ func (r rate) Set(text string) error {
 var flagGroups = []process.FlagGroup{
 	{Title: "Common", Flags: "addr players duration pace"},
 	{Title: "Cluster", Flags: "state status* db redis nodes gateways gateway-* front sync dir binary from plain"},
-	{Title: "Load", Flags: "clients connections load payload rate arrival-rate spawn-rate queue* mode hands cancel absent objects cores use"},
+	{Title: "Load", Flags: "clients connections load payload rate arrival-rate spawn-rate queue* mode player game hands cancel absent objects cores use"},
 	{Title: "Fault", Flags: "fault* role tries kill plan minutes for"},
 	{Title: "Run", Flags: "warmup grace calm pairs seed only workers measure*"},
 	{Title: "Output", Flags: "json html csv threshold gate moves proofs profile"},

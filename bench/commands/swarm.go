@@ -30,11 +30,11 @@ func swarmCommand(p *process.Process) *cobra.Command {
 	var finds bool
 	cmd := &cobra.Command{
 		Use: "swarm", Short: "Run a load test with simulated players and audit the result", Args: cobra.NoArgs,
-		Example: "  bench swarm --find --pace 10s --json capacity.json\n  bench swarm --players 200 --duration 30s\n  bench swarm --stages 1m:500,5m:500,30s:3000,2m:0 --drop 0.3\n" +
+		Example: "  bench swarm --find --pace 10s --json capacity.json\n  bench swarm --players 200 --duration 30s --player \"node player.js\"\n  bench swarm --stages 1m:500,5m:500,30s:3000,2m:0 --drop 0.3\n" +
 			"  bench swarm --addr https://play.example.org --pace 10s --duration 12h",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			process.SetGatewayMemory() // like a gateway's, a swarm's heap is mostly connections
-			unmeasured := "overlap recovery"
+			unmeasured := "overlap recovery" + needingScript(cfg.Player)
 			if cfg.Rate == 0 {
 				unmeasured += " due_p99"
 			}
@@ -46,6 +46,10 @@ func swarmCommand(p *process.Process) *cobra.Command {
 			}
 			if err := shapeLoad(cmd, &cfg, stages, mix); err != nil {
 				return err
+			}
+			if cfg.Duration == 0 && cfg.Stages == nil && !finds {
+				cfg.Duration = swarm.Endless
+				openEnded(cmd)
 			}
 			run := report.Begin()
 			if !cmd.Flags().Changed("grace") {
@@ -92,7 +96,7 @@ func swarmCommand(p *process.Process) *cobra.Command {
 				out.keepExisting(cmd.ErrOrStderr())
 			}
 			sum.Run = run
-			sum.StoppedEarly = err == nil && sum.DurationS < (cfg.Length()-time.Second).Seconds()
+			sum.StoppedEarly = err == nil && cfg.Duration != swarm.Endless && sum.DurationS < cfg.Length().Seconds()
 			sum.Warning = strings.Join(sum.Warnings(), "; ")
 			if err := errors.Join(err, sum.Print(cmd.OutOrStdout()), out.write(swarmResult(sum))); err != nil {
 				return err
@@ -100,6 +104,8 @@ func swarmCommand(p *process.Process) *cobra.Command {
 			switch {
 			case !sum.Audit.Clean():
 				return errBroken
+			case sum.Incomplete() != nil && !interrupted(cmd): // an interruption has its own exit status
+				return sum.Incomplete()
 			case sum.HandsFinished == 0:
 				return errors.New("no hand was finished; check the summary above, or increase --players or --duration")
 			}
@@ -111,10 +117,11 @@ func swarmCommand(p *process.Process) *cobra.Command {
 	flags.StringVar(&cfg.DB, "db", "", "database DSN (default: from the state file); without one, the audit skips the database checks")
 	fromFlag(cmd, &cfg.From)
 	flags.IntVar(&cfg.Players, "players", 200, "players")
-	flags.DurationVar(&cfg.Duration, "duration", 30*time.Second, "how long to keep starting rounds, counted from when all players have logged in")
+	flags.DurationVar(&cfg.Duration, "duration", 30*time.Second, "how long to keep starting rounds, counted from when all players have logged in; 0 = until Ctrl-C or SIGTERM, which fail any other run")
 	flags.StringVar(&stages, "stages", "", "`LIST` of DURATION:PLAYERS, such as 1m:500,5m:500,2m:0, instead of --players and --duration; each stage ramps linearly to its players")
 	flags.BoolVar(&cfg.Ranked, "ranked", false, "let the simulated clients appear on the leaderboards, in a --queue other than bench; for test clusters")
 	playFlags(cmd, &cfg.Queue, &cfg.Mode, &cfg.Binary, runningBinary)
+	playerFlag(cmd, &cfg.Player)
 	flags.StringVar(&mix, "mix", "", "`LIST` of QUEUE[/MODE]:WEIGHT, such as bench/xuezhan:3,bench/gomoku:1, instead of --queue and --mode; the weights divide the players")
 	flags.Uint32Var(&cfg.Hands, "hands", 1, "hands per round; an open-ended mode has its own default")
 	flags.Float64Var(&cfg.Stay, "stay", 5, "mean number of hands after which a player leaves an open table and queues again")
@@ -227,6 +234,8 @@ func progress(out *os.File) func(swarm.Progress) {
 			phase = "wind-down"
 		} else if !p.Playing {
 			phase = "ramp-up"
+		} else if p.Left > swarm.Endless/2 {
+			phase = "playing"
 		}
 		players := fmt.Sprint(p.Players)
 		if p.Out > 0 {

@@ -1,8 +1,10 @@
 package commands
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -14,7 +16,7 @@ import (
 
 // findFlag adds --find to the swarm command.
 func findFlag(cmd *cobra.Command, finds *bool) {
-	cmd.Flags().BoolVar(finds, "find", false, "find the most players that the cluster holds within --threshold (default "+find.DefaultGate+") and without a waiting line; "+
+	cmd.Flags().BoolVar(finds, "find", false, "find the most players that the cluster holds within --threshold (default "+find.DefaultGate+"), at their pace and without a waiting line; "+
 		"--players is then the most to try, --duration the time to confirm the result, and --grace the time after which the last players resign")
 	run := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -70,7 +72,7 @@ func findResult(r find.Result) result {
 	if r.Warning != "" {
 		p.Warnings = []string{r.Warning}
 	}
-	p = p.WithFailure(r.Check())
+	p = p.WithFailure(cmp.Or(r.Check(), r.Incomplete()))
 	p.Tiles = []page.Tile{
 		{Name: "Players", Value: fmt.Sprint(r.Players), Note: r.Capacity()},
 		{Name: "Moves per second", Value: report.Number(r.MovesPerS), Note: "of the players, without bots"},
@@ -86,5 +88,13 @@ func findResult(r find.Result) result {
 	if m := r.Held.MoveLatencyMS; r.Players > 0 {
 		figures = map[string]float64{"peak_players": float64(r.Players), "moves_per_second": r.MovesPerS, "p50": m.P50, "p90": m.P90, "p99": m.P99, "p999": m.P999, "max": m.Max}
 	}
-	return result{raw: r, page: p, figures: figures, notAudited: r.Swarm.NotAudited, load: report.Load{Players: r.Players, Seconds: r.Held.DurationS}}
+	if signals := r.Held.Signals; signals.Any() {
+		for name, value := range (report.Summary{Signals: signals}).Measured() {
+			if strings.HasPrefix(name, "signal") {
+				figures[name] = value
+			}
+		}
+	}
+	doubts := report.Doubts{Unplayed: r.Incomplete()}
+	return result{raw: r, page: p, figures: figures, doubts: doubts, notAudited: r.Swarm.NotAudited, load: report.Load{Players: r.Players, Seconds: r.Held.DurationS}}
 }

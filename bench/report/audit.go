@@ -23,6 +23,11 @@ type Audit struct {
 	PromptsTimedOut int // timed out although the client could have answered
 	HiddenTilesSeen int // tiles, prompts or messages shown to a player that must not know them
 
+	Signals             bool // there were signals; otherwise reports leave out the next three
+	SignalsDuplicated   int
+	SignalsOutOfOrder   int
+	SignalsMisdelivered int // received outside their audience, or never sent
+
 	Skipped Checks // not made, for some or all of the tables
 }
 
@@ -37,7 +42,10 @@ const (
 	CheckEvents
 	CheckTimeouts
 	CheckHidden
-	AllChecks Checks = 1<<iota - 1
+	AllChecks Checks = 1<<iota - 1 // without the two of signals
+
+	CheckSignalOrder Checks = AllChecks + 1
+	CheckAudience    Checks = CheckSignalOrder << 1
 
 	recordChecks = AllChecks &^ (CheckFinished | CheckTimeouts) // they need a hand's record
 )
@@ -49,8 +57,10 @@ type count struct {
 	key, found, title string
 }
 
+const signalsKey = "signals_duplicated"
+
 func (a *Audit) counts() []count {
-	return []count{
+	all := []count{
 		{&a.LostMoves, CheckMoves, "lost_moves", "moves lost", "Acknowledged moves lost"},
 		{&a.DuplicateMoves, CheckMoves, "duplicate_moves", "moves duplicated", "Moves applied twice"},
 		{&a.MovesOutOfOrder, CheckMoves, "moves_out_of_order", "moves out of order", "Moves out of order"},
@@ -62,16 +72,26 @@ func (a *Audit) counts() []count {
 		{&a.PromptsTimedOut, CheckTimeouts, "prompts_timed_out", "prompts timed out", "Prompts that timed out"},
 		{&a.HiddenTilesSeen, CheckHidden, "hidden_tiles_seen", "hidden tiles seen", "Hidden information exposed to a seat"},
 	}
+	if !a.Signals {
+		return all
+	}
+	return append(all,
+		count{&a.SignalsDuplicated, CheckSignalOrder, signalsKey, "signals duplicated", "Signals received twice"},
+		count{&a.SignalsOutOfOrder, CheckSignalOrder, "signals_out_of_order", "signals out of order", "Signals out of order"},
+		count{&a.SignalsMisdelivered, CheckAudience, "signals_misdelivered", "signals misdelivered", "Signals received outside their audience"},
+	)
 }
 
 // shows reports whether a count may be shown: a violation always, but a zero only if its check was made.
 func (a Audit) shows(c count) bool { return *c.n != 0 || a.Skipped&c.check == 0 }
 
 // Clean reports whether the audit found no violation.
-func (a Audit) Clean() bool { return a == Audit{Skipped: a.Skipped} }
+func (a Audit) Clean() bool { return a == Audit{Skipped: a.Skipped, Signals: a.Signals} }
 
 // Add adds the findings of another audit.
 func (a *Audit) Add(b Audit) {
+	a.Signals = a.Signals || b.Signals
+	b.Signals = a.Signals
 	more := b.counts()
 	for i, c := range a.counts() {
 		*c.n += *more[i].n
@@ -126,7 +146,8 @@ func (a *Audit) UnmarshalJSON(text []byte) error {
 	if err := json.Unmarshal(text, &values); err != nil {
 		return fmt.Errorf("audit: %w", err)
 	}
-	*a = Audit{}
+	_, signals := values[signalsKey]
+	*a = Audit{Signals: signals}
 	for _, c := range a.counts() {
 		n, given := values[c.key]
 		switch {
@@ -161,7 +182,7 @@ func (s *Summary) MarkUnaudited() {
 		s.Audit.Skipped |= recordChecks
 	}
 	if s.Error != "" {
-		s.Audit.Skipped = AllChecks
+		s.Audit.Skipped |= AllChecks
 	}
 	for i := range s.Queues {
 		q := &s.Queues[i]

@@ -138,6 +138,9 @@ func (s *Stage) add(o Stage) {
 	s.MovesPerS += o.MovesPerS
 	s.Hands += o.Hands
 	s.Refused += o.Refused
+	s.Slowdown = max(s.Slowdown, o.Slowdown)
+	s.Signals.Add(o.Signals)
+	s.Signals.DelayMS = worse(s.Signals.DelayMS, o.Signals.DelayMS)
 	s.LagMS = worse(s.LagMS, o.LagMS)
 	s.Cores = CPU{Gateway: max(s.Cores.Gateway, o.Cores.Gateway), Nodes: max(s.Cores.Nodes, o.Cores.Nodes), Swarm: s.Cores.Swarm + o.Cores.Swarm}
 }
@@ -147,10 +150,11 @@ func (s *Summary) addQueues(more []Queue) {
 		at := slices.IndexFunc(s.Queues, func(q Queue) bool { return q.Name == o.Name })
 		if at < 0 {
 			at = len(s.Queues)
-			s.Queues = append(s.Queues, Queue{Name: o.Name, Weight: o.Weight})
+			s.Queues = append(s.Queues, Queue{Name: o.Name, Weight: o.Weight, Idle: true})
 		}
 		q := &s.Queues[at]
 		q.Players += o.Players
+		q.Idle = q.Idle && o.Idle
 		q.MovesAcked += o.MovesAcked
 		q.MovesPerS = float64(q.MovesAcked) / s.DurationS
 		q.HandsFinished += o.HandsFinished - o.HandsShared // a shared hand counts for the swarm of its first player

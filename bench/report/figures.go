@@ -20,6 +20,9 @@ func always(of func(Summary) float64) func(Summary) (float64, bool) {
 	return func(s Summary) (float64, bool) { return of(s), true }
 }
 
+// SignalFigures names the figures that need a player script, for CheckMeasurable.
+const SignalFigures = " signal_p50 signal_p99 signals_lost signals_per_second"
+
 // Figures lists all figures.
 var Figures = []Figure{
 	{"p50", "ms", "move latency, median", false, known(func(s Summary) float64 { return s.MoveLatencyMS.P50 })},
@@ -33,6 +36,12 @@ var Figures = []Figure{
 		}
 		return s.Open.LatencyMS.P99, s.Open.LatencyMS.Max > 0
 	}},
+	{"signal_p50", "ms", "signal delay, median (--player only)", false, known(func(s Summary) float64 { return s.Signals.DelayMS.P50 })},
+	{"signal_p99", "ms", "signal delay, 99th percentile (--player only)", false, known(func(s Summary) float64 { return s.Signals.DelayMS.P99 })},
+	{"signals_lost", "%", "share of the signals that did not reach all listeners (--player only)", false, func(s Summary) (float64, bool) {
+		return s.Signals.LostPercent(), s.Signals.Received > 0
+	}},
+	{"signals_per_second", "", "sent signals per second (--player only)", true, known(func(s Summary) float64 { return s.Signals.SentPerS })},
 	{"match_wait_p50", "ms", "time from joining the queue to being seated, median", false, known(func(s Summary) float64 { return s.MatchWaitMS.P50 })},
 	{"match_wait_p99", "ms", "time from joining the queue to being seated, 99th percentile", false, known(func(s Summary) float64 { return s.MatchWaitMS.P99 })},
 	{"seated_p99", "ms", "time until a player has its first table, 99th percentile", false, known(func(s Summary) float64 { return s.Turnout.SeatedMS.P99 })},
@@ -52,7 +61,7 @@ var Figures = []Figure{
 	{"players_out", "", "players whose longest_outage was 1 s or more", false, always(func(s Summary) float64 { return float64(s.Outages.Felt) })},
 	{"turns_lost", "", "prompts that timed out or went to auto-play", false, func(s Summary) (float64, bool) {
 		audited := s.HandsFinished+s.HandsUnfinished > 0 && s.Audit.Skipped&CheckTimeouts == 0
-		return float64(s.Audit.PromptsTimedOut + s.PromptsUnreachable + s.PromptsAutoPlayed), audited
+		return float64(s.Audit.PromptsTimedOut + s.PromptsUnreachable + s.PromptsAutoPlayed + s.PromptsPassed), audited
 	}},
 	{"moves", "", "acknowledged moves", true, always(func(s Summary) float64 { return float64(s.MovesAcked) })},
 	{"moves_per_second", "", "acknowledged moves per second", true, always(func(s Summary) float64 { return s.MovesPerS })},
@@ -120,7 +129,7 @@ func FigureNames() string {
 		if unit != "" {
 			unit = " (" + unit + ")"
 		}
-		fmt.Fprintf(&b, "  %-17s %s%s\n", f.Name, f.About, unit)
+		fmt.Fprintf(&b, "  %-18s %s%s\n", f.Name, f.About, unit)
 	}
 	return b.String()
 }

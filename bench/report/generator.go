@@ -1,7 +1,9 @@
 package report
 
 import (
+	"errors"
 	"fmt"
+	"strings"
 	"time"
 )
 
@@ -19,19 +21,45 @@ const (
 // idleLag is the lag that timers and the operating system cause in a load generator that has CPU time to spare.
 var idleLag = Millis{P50: 2, P90: 5, P99: 25}
 
-// Effort is how hard the load generator worked in a phase. Both figures are shares from 0 to 1.
+// Effort is how hard the load generator worked in a phase. Its figures are shares from 0 to 1.
 type Effort struct {
 	Busy     float64 `json:"busy"`     // of the cores that it may use
 	Deciding float64 `json:"deciding"` // of a player's time for a move (think time, choice and reply), spent on the choice
+
+	Script float64 `json:"script,omitempty"` // of the time, in which the player script's workers were busy
+	Late   float64 `json:"late,omitempty"`   // of the pace that the script asked for with wakeMs, lost to late calls
+	Stack  string  `json:"stack,omitempty"`  // where the script was when it was kept busy
+}
+
+// MaxSlowdown is the lost share of their pace from which players no longer put the requested load on a cluster.
+const MaxSlowdown = 0.25
+
+// ScriptLimit describes how the player script has held the load down, or returns "".
+func (e Effort) ScriptLimit() string {
+	slowed := e.Late >= MaxSlowdown || e.Deciding >= MaxSlowdown
+	if e.Script < fullyBusy && (e.Script < shortShare || !slowed) {
+		return ""
+	}
+	text := fmt.Sprintf("its workers were busy for %.0f %% of the time; make it faster, or give bench more cores or machines", 100*e.Script)
+	if e.Stack != "" {
+		text += ". It was at:"
+	}
+	for line := range strings.Lines(strings.TrimSpace(e.Stack)) {
+		text += "\n    " + printable(strings.TrimSpace(line))
+	}
+	return text
 }
 
 // GeneratorShare estimates how much of the phase's latency or move rate is due to the load generator, from 0 to 1. It is the largest
 // of: its lag as a share of the move latency, at each quantile; the share of time in which it chose moves; and its use of its cores,
-// if it has none to spare.
+// if it has none to spare. It is at least half if a player script is the bottleneck, or is called late.
 func (p Phase) GeneratorShare() float64 {
 	share := p.Effort.Deciding
 	if p.Effort.Busy >= fullyBusy {
 		share = max(share, p.Effort.Busy)
+	}
+	if p.Effort.Late >= MaxSlowdown || p.Effort.ScriptLimit() != "" {
+		share = max(share, shortShare, p.Effort.Late, p.Effort.Script)
 	}
 	if lag, took := p.LagMS, p.MoveLatencyMS; took.P50 > 0 {
 		share = max(share, (lag.P50-idleLag.P50)/took.P50, (lag.P90-idleLag.P90)/took.P90, (lag.P99-idleLag.P99)/took.P99)
@@ -52,6 +80,9 @@ func (p Phase) HeldBack(pace time.Duration) bool {
 func (s Summary) GeneratorLimit() error {
 	if !s.GeneratorShort {
 		return nil
+	}
+	if s.ScriptLimit != "" {
+		return errors.New("the player script was the bottleneck, so the figures do not measure the cluster: " + s.ScriptLimit)
 	}
 	share := ""
 	if s.GeneratorShare > 0 {

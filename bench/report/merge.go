@@ -79,6 +79,9 @@ func (s *Summary) quantiles() map[string]*Millis {
 		"phases.wind_down.move_latency_ms":         &p.WindDown.MoveLatencyMS,
 		"phases.wind_down.outages.by_player_ms":    &p.WindDown.Outages.ByPlayerMS,
 	}
+	if s.Signals.Any() {
+		all["signals.delay_ms"] = &s.Signals.DelayMS
+	}
 	if s.Open != nil {
 		all["open_loop.latency_ms"] = &s.Open.LatencyMS
 	}
@@ -148,6 +151,11 @@ func (s *Summary) add(o Summary) {
 	s.Notices.Moving += o.Notices.Moving
 	s.PromptsUnreachable += o.PromptsUnreachable
 	s.PromptsAutoPlayed += o.PromptsAutoPlayed
+	s.PromptsPassed += o.PromptsPassed
+	s.Chats += o.Chats
+	s.Signals.Add(o.Signals)
+	s.Records.Add(o.Records)
+	s.Slowdown, s.ScriptLimit = max(s.Slowdown, o.Slowdown), cmp.Or(s.ScriptLimit, o.ScriptLimit)
 	s.MovesUnanswered += o.MovesUnanswered
 	s.Unseated.Players += o.Unseated.Players
 	s.Unseated.LongestMS = max(s.Unseated.LongestMS, o.Unseated.LongestMS)
@@ -218,7 +226,8 @@ func (o *Outages) add(b Outages) {
 func (p *Phase) add(o Phase) {
 	p.MovesAcked += o.MovesAcked
 	p.Outages.add(o.Outages)
-	p.Effort = Effort{max(p.Effort.Busy, o.Effort.Busy), max(p.Effort.Deciding, o.Effort.Deciding)}
+	a, b := p.Effort, o.Effort
+	p.Effort = Effort{max(a.Busy, b.Busy), max(a.Deciding, b.Deciding), max(a.Script, b.Script), max(a.Late, b.Late), cmp.Or(a.Stack, b.Stack)}
 	p.LagMS = worse(p.LagMS, o.LagMS)
 }
 
@@ -242,12 +251,14 @@ func (s *Summary) countHands(parts []Summary) {
 func (s *Summary) mergeRates(parts []Summary) {
 	var rampUp, steady, windDown [][2]float64
 	var gateway, nodes, swarm mean
+	var sent, received float64 // signals in steady play
 	for _, p := range parts {
 		begin := p.Timeline.Zero.Sub(s.Timeline.Zero).Seconds()
 		end := begin + p.DurationS
 		rampUp = append(rampUp, [2]float64{begin - p.Phases.RampUp.DurationS, begin})
 		steady = append(steady, [2]float64{begin, end})
 		windDown = append(windDown, [2]float64{end, end + p.Phases.WindDown.DurationS})
+		sent, received = sent+p.Signals.SentPerS*p.DurationS, received+p.Signals.ReceivedPerS*p.DurationS
 		// Each swarm has divided the whole cluster's CPU time by its own moves.
 		gateway.add(p.CPUPerMove.Gateway*p.MovesPerS, p.DurationS)
 		nodes.add(p.CPUPerMove.Nodes*p.MovesPerS, p.DurationS)
@@ -261,6 +272,7 @@ func (s *Summary) mergeRates(parts []Summary) {
 	p.Steady.setDuration(covered(steady))
 	p.WindDown.setDuration(covered(windDown))
 	s.DurationS, s.MovesPerS = p.Steady.DurationS, p.Steady.MovesPerS
+	s.Signals.SentPerS, s.Signals.ReceivedPerS = sent/s.DurationS, received/s.DurationS
 	if s.MovesPerS > 0 {
 		s.CPUPerMove = CPU{Gateway: gateway.value() / s.MovesPerS, Nodes: nodes.value() / s.MovesPerS, Swarm: swarm.value()}
 	}

@@ -22,6 +22,10 @@ type Interval struct {
 	InLine float64 `json:"players_in_line"` // as in Turnout: the mean of the interval, or of its last 30 s
 	Spare  int     `json:"players_spare"`   // as in Turnout
 	Effort Effort  `json:"generator_effort,omitzero"`
+
+	// Slowdown is the share of the asked pace that the players lost while they waited for their moves to be chosen and answered.
+	Slowdown float64 `json:"slowdown,omitempty"`
+	Signals  Signals `json:"signals,omitzero"`
 }
 
 // Unplayed returns an error if the wanted players did not play.
@@ -29,10 +33,13 @@ func (i Interval) Unplayed() error {
 	return Turnout{Asked: i.Wanted, InLine: i.InLine, Spare: i.Spare}.Shortfall()
 }
 
-// GeneratorShare is as for a Phase.
-func (i Interval) GeneratorShare() float64 {
-	return Phase{MoveLatencyMS: i.MoveLatencyMS, LagMS: i.LagMS, Effort: i.Effort}.GeneratorShare()
+// Phase returns the figures by which the load generator is judged.
+func (i Interval) Phase() Phase {
+	return i.Signals.Slowest(Phase{MoveLatencyMS: i.MoveLatencyMS, LagMS: i.LagMS, Effort: i.Effort})
 }
+
+// GeneratorShare is as for a Phase.
+func (i Interval) GeneratorShare() float64 { return i.Phase().GeneratorShare() }
 
 // Starved is as for a Phase.
 func (i Interval) Starved() bool { return i.GeneratorShare() >= shortShare }
@@ -56,6 +63,7 @@ type Queue struct {
 	HandsFinished int     `json:"hands_finished"`
 	HandsShared   int     `json:"hands_shared,omitempty"` // as in Summary
 	Audit         Audit   `json:"audit"`
+	Idle          bool    `json:"idle,omitempty"` // no player made a move or received a signal
 }
 
 // Drops are the connections that the swarm dropped on purpose. They are not among Summary.Disconnects or Summary.Resumes.

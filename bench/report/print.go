@@ -40,6 +40,9 @@ func (s Summary) Print(out io.Writer) error {
 	if s.Open != nil {
 		fmt.Fprintf(w, "scheduled\t%v\n", *s.Open)
 	}
+	for _, row := range s.Signals.Rows() {
+		fmt.Fprintf(w, "%s\t%s\n", row[0], row[1])
+	}
 	fmt.Fprintf(w, "longest wait\t%v\n", p.Steady.Outages)
 	printLag(w, p.Steady)
 	if s.Elections != nil {
@@ -80,6 +83,9 @@ func (s Summary) Print(out io.Writer) error {
 		ramp = fmt.Sprintf("%d in the ramp-up, ", early)
 	}
 	fmt.Fprintf(w, "moves\t%d acknowledged: %s%d in steady play, %d in the wind-down\n", s.MovesAcked, ramp, p.Steady.MovesAcked, s.MovesAcked-early-p.Steady.MovesAcked)
+	if s.Chats > 0 {
+		fmt.Fprintf(w, "chat\t%d messages\n", s.Chats)
+	}
 	if s.MovesUnanswered > 0 {
 		fmt.Fprintf(w, "unanswered\t%d moves, whose waits count in the latencies\n", s.MovesUnanswered)
 	}
@@ -115,6 +121,9 @@ func (s Summary) Print(out io.Writer) error {
 	}
 	if s.PromptsAutoPlayed > 0 {
 		fmt.Fprintf(w, "auto-played\t%d prompts were answered by auto-play in place of their players\n", s.PromptsAutoPlayed)
+	}
+	if s.PromptsPassed > 0 {
+		fmt.Fprintf(w, "passed\t%d prompts timed out because the player script made no legal move\n", s.PromptsPassed)
 	}
 	for _, what := range s.NotAudited {
 		fmt.Fprintf(w, "not audited\t%s\n", what)

@@ -48,6 +48,15 @@ type Summary struct {
 	Unreachable []Period `json:"-"`
 	// PromptsAutoPlayed counts the prompts that auto-play answered although their player had not asked for it.
 	PromptsAutoPlayed int `json:"prompts_auto_played,omitempty"`
+	// PromptsPassed counts the prompts that timed out because the player script made no legal move.
+	PromptsPassed int `json:"prompts_passed,omitempty"`
+	// Signals and Chats are those of a player script.
+	Signals Signals `json:"signals,omitzero"`
+	Chats   int     `json:"chat_messages,omitempty"`
+	// Slowdown is as in Interval, for steady play.
+	Slowdown float64 `json:"slowdown,omitempty"`
+	// Records has the sizes of the hands that the audit has replayed from the database.
+	Records Records `json:"records,omitzero"`
 	// Unseated are the players who had no table yet when the play ended. MatchWaitMS includes their waits up to then.
 	Unseated Unseated `json:"still_waiting,omitzero"`
 	// MovesUnanswered counts the moves that never got a reply. The latencies and the gap include their waits.
@@ -82,6 +91,8 @@ type Summary struct {
 	// GeneratorShare is Phase.GeneratorShare of steady play, and GeneratorShort its Phase.Starved. A merge keeps the worst swarm's.
 	GeneratorShare float64 `json:"generator_share,omitempty"`
 	GeneratorShort bool    `json:"generator_short_of_cpu,omitempty"`
+	// ScriptLimit is Effort.ScriptLimit of steady play or of a stage.
+	ScriptLimit string `json:"script_limit,omitempty"`
 	// LoadKept says that the load generator has played at the requested pace, even if its lag is much of the latencies.
 	LoadKept bool `json:"load_kept,omitempty"`
 	// Histograms has the samples behind each set of quantiles, by its JSON path, for Merge; nil up to release 0.4.0.
@@ -100,6 +111,19 @@ type Summary struct {
 	// Run describes the run, and Timeline its course; nil = not recorded.
 	Run      *Run      `json:"run,omitempty"`
 	Timeline *Timeline `json:"timeline,omitempty"`
+}
+
+// Records sums the sizes of some hands.
+type Records struct {
+	Hands      int `json:"hands"`
+	Moves      int `json:"moves"`
+	Bytes      int `json:"bytes"`
+	StateBytes int `json:"state_bytes"` // each hand's last state, with its views
+}
+
+// Add adds other hands.
+func (r *Records) Add(o Records) {
+	*r = Records{r.Hands + o.Hands, r.Moves + o.Moves, r.Bytes + o.Bytes, r.StateBytes + o.StateBytes}
 }
 
 // Unseated counts the waits for a table that had not ended.

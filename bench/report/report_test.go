@@ -66,8 +66,12 @@ func TestAuditNamesEachCount(t *testing.T) {
 	}
 	seen := make(map[string]bool)
 	for i := range reflect.TypeFor[Audit]().NumField() - 1 { // the last is Skipped
-		var a Audit
-		reflect.ValueOf(&a).Elem().Field(i).SetInt(3)
+		a := Audit{Signals: true}
+		field := reflect.ValueOf(&a).Elem().Field(i)
+		if !field.CanInt() {
+			continue
+		}
+		field.SetInt(3)
 		if text := a.String(); a.Clean() || !strings.Contains(text, " 3 ") || seen[text] {
 			t.Errorf("field %d: %q", i, text)
 		} else {

@@ -1,9 +1,11 @@
 package report
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 )
 
@@ -78,18 +80,49 @@ func (s Summary) turnout() Turnout {
 	return t
 }
 
-// Unplayed returns an error if the requested players did not play: they did not log in, were never seated, or waited in line. Each stage and
-// each queue counts too, because its players may be few beside the whole run's.
-func (s Summary) Unplayed() error {
-	if err := s.turnout().Shortfall(); err != nil {
-		return err
-	}
-	if s.StoppedEarly && len(s.Stages) > 0 { // without stages, the load is the same at any time
+// ErrIdle means that a run has tested nothing.
+var ErrIdle = errors.New(`the players made no move and received no signal; ` + howToPlay)
+
+const howToPlay = `give them a script, as in --player "node player.js", or let the rules list their moves or have a bot`
+
+// Incomplete returns an error if the run was cut short, or if its players or those of one queue did nothing. Such a run fails even
+// without a threshold.
+func (s Summary) Incomplete() error {
+	switch {
+	case s.StoppedEarly && len(s.Stages) > 0:
 		return fmt.Errorf("the run was stopped in stage %d, so the figures lack the rest of the requested load", len(s.Stages))
+	case s.StoppedEarly:
+		return errors.New("the run was stopped before its end; a swarm that is meant to play until it is stopped needs --duration 0")
+	case s.Error != "":
+		return nil // the error is the cause
+	case s.DurationS > 0 && s.MovesAcked == 0 && s.Signals.Received == 0:
+		return cmp.Or(s.turnout().Shortfall(), ErrIdle)
+	}
+	for _, q := range s.Queues {
+		if q.Players > 0 && q.Idle && q.HandsFinished > 0 {
+			return fmt.Errorf("the players of %s made no move and received no signal; %s", printable(q.Name), howToPlay)
+		}
+	}
+	return nil
+}
+
+// IsRamp reports whether a stage adds players whom a later stage holds for long enough to be judged in its place.
+func IsRamp(stages []Stage, i int) bool {
+	holds := func(later Stage) bool {
+		return later.From == later.To && later.To >= stages[i].To && math.Round(later.DurationS) >= judgedStage
+	}
+	return stages[i].To > stages[i].From && slices.ContainsFunc(stages[i+1:], holds)
+}
+
+// Unplayed returns an error if the run is Incomplete, or the requested players did not play: they did not log in,
+// were never seated, or waited in line. Each stage and each queue counts too, because its players may be few beside the whole run's.
+func (s Summary) Unplayed() error {
+	if err := cmp.Or(s.Incomplete(), s.turnout().Shortfall()); err != nil {
+		return err
 	}
 	for i, stage := range s.Stages {
 		err := Turnout{Asked: max(stage.From, stage.To), InLine: stage.InLine, Spare: s.Turnout.Spare}.Shortfall()
-		if err != nil && math.Round(stage.DurationS) >= judgedStage {
+		if err != nil && math.Round(stage.DurationS) >= judgedStage && !IsRamp(s.Stages, i) {
 			return fmt.Errorf("stage %d: %w", i+1, err)
 		}
 	}
@@ -144,10 +177,10 @@ func (d Doubts) Check(all []Threshold) (failed error) {
 	return failed
 }
 
-// ofMoves reports whether the figure is the rate or a latency of moves.
+// ofMoves reports whether the figure is the rate or a latency of moves or signals.
 func (f Figure) ofMoves() bool {
 	switch f.Name {
-	case "p50", "p90", "p99", "p999", "max", "due_p99", "moves_per_second":
+	case "p50", "p90", "p99", "p999", "max", "due_p99", "moves_per_second", "signal_p50", "signal_p99", "signals_per_second":
 		return true
 	}
 	return false

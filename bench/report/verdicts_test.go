@@ -31,6 +31,9 @@ func TestDoubtsFailThresholds(t *testing.T) {
 		calm := Stage{From: 500, To: 400, Interval: Interval{DurationS: seconds, InLine: line}}
 		return Summary{Turnout: Turnout{Asked: 6000, Spare: 3, InLine: line}, Stages: []Stage{calm}}
 	}
+	ramp := func(next Stage) Summary {
+		return Summary{Stages: []Stage{{To: 500, Interval: Interval{DurationS: 20, InLine: 200}}, next}}
+	}
 	idle := Summary{Turnout: Turnout{Asked: 40, Spare: 4, NeverSeated: 3}, Queues: []Queue{{Name: "a/b", Players: 37, MovesAcked: 9}, {Name: "a/c", Players: 3}}}
 	for name, c := range map[string]struct {
 		run          Summary
@@ -48,6 +51,15 @@ func TestDoubtsFailThresholds(t *testing.T) {
 		"a short line in a stage": {run: day(60, 25)},
 		"the logins of a jump":    {run: day(1, 248)},
 		"stopped in the stages":   {Summary{StoppedEarly: true, Stages: make([]Stage, 2)}, "stopped in stage 2", true},
+		"stopped":                 {Summary{Players: 20, StoppedEarly: true}, "--duration 0", true},
+		"no move":                 {Summary{DurationS: 8, HandsFinished: 4, Signals: Signals{Sent: 9}}, "--player", true},
+		"only signals":            {run: Summary{DurationS: 8, Signals: Signals{Sent: 9, Received: 1}}},
+		"a queue of timeouts":     {Summary{Queues: []Queue{{Name: "a/b", Players: 2, HandsFinished: 1, Idle: true}}}, "a/b made no move", true},
+		"a line in a ramp":        {run: ramp(Stage{From: 500, To: 500, Interval: Interval{DurationS: 5}})},
+		"a ramp to a peak":        {ramp(Stage{From: 500, To: 0, Interval: Interval{DurationS: 60}}), "stage 1: not all", true},
+		"a ramp and a short hold": {ramp(Stage{From: 500, To: 500, Interval: Interval{DurationS: 4}}), "stage 1: not all", true},
+		"a ramp and a lower hold": {ramp(Stage{From: 499, To: 499, Interval: Interval{DurationS: 60}}), "stage 1: not all", true},
+		"a slow script":           {Summary{GeneratorShort: true, ScriptLimit: "at spin"}, "script was the bottleneck, so the figures do not measure the cluster: at spin", false},
 		"a line of newcomers":     {Summary{Turnout: Turnout{Asked: 400, NeverSeated: 188, InLineAtEnd: 344}}, ": 344 were waiting in line, including 188 who", true},
 		"a queue without play":    {idle, "none of the 3 players of a/c played", true},
 		"generator":               {Summary{GeneratorShort: true, GeneratorShare: 0.8}, "short of CPU (its share of the result is 80 %)", false},
@@ -88,11 +100,5 @@ func TestUnfinishedRoundsAreNotCalledClean(t *testing.T) {
 	some.MarkUnaudited()
 	if some.Audit.String() != "clean" || some.Audit.Skipped != CheckFinished || some.Queues[0].Audit != some.Audit || some.Queues[1].Audit != none.Audit {
 		t.Errorf("%#v, %#v", some.Audit, some.Queues)
-	}
-}
-
-func TestPlainRunMayBeStopped(t *testing.T) {
-	if err := (Summary{Players: 20, StoppedEarly: true}).Unplayed(); err != nil {
-		t.Error(err)
 	}
 }

@@ -16,9 +16,6 @@ func (s Summary) Warnings() (all []string) {
 	if _, warning := s.Together(); warning != "" {
 		all = append(all, warning)
 	}
-	if s.StoppedEarly {
-		all = append(all, "the run was stopped before the end of --duration or --stages")
-	}
 	if s.MixedLoops {
 		all = append(all, "only some swarms ran with --rate: the scheduled latency covers only their moves, and the other figures cover all")
 	}
@@ -33,6 +30,9 @@ func (s Summary) Warnings() (all []string) {
 	}
 	if s.Open != nil && s.Open.Missing > 0 {
 		all = append(all, fmt.Sprintf("the swarm missed --rate by %d moves; add players", s.Open.Missing))
+	}
+	if s.Slowdown >= MaxSlowdown {
+		all = append(all, fmt.Sprintf("the players kept only %.0f %% of their pace, because they waited for their moves", 100*(1-s.Slowdown)))
 	}
 	if err := s.Unplayed(); err != nil {
 		all = append(all, err.Error())

@@ -25,7 +25,7 @@ func TestMergeOfUnlikeSwarms(t *testing.T) {
 	open := startedAt(t, 0.2)
 	open.Open = &OpenLoop{Rate: 100}
 	text := printed(mustMerge(t, mustMerge(t, startedAt(t, 0), remote), open))
-	for _, want := range []string{"(open and closed loops)", "warning only some swarms", "up to 2.00 s late", "missed --rate by 7", "stopped before the end"} {
+	for _, want := range []string{"(open and closed loops)", "warning only some swarms", "up to 2.00 s late", "missed --rate by 7", "stopped before its end"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("no %q in %s", want, text)
 		}

@@ -34,6 +34,9 @@ type State struct {
 	Authority string `json:"tls_authority,omitempty"`
 	// Binary is the executable of the processes, from which a load test gets the rules of third-party games.
 	Binary string `json:"binary,omitempty"`
+	// Games are the commands of the scripted games, which run in the directory Dir. A load test starts them for their bots.
+	Games []string `json:"games,omitempty"`
+	Dir   string   `json:"dir,omitempty"`
 	// Autoscale is as Config.Autoscale.
 	Autoscale Range `json:"autoscale,omitzero"`
 }

@@ -421,7 +421,10 @@ func (s *Supervisor) stateLocked() State {
 		Binary:  absolute(s.cfg.Executable),
 		Address: s.listen, Control: s.control.address(), Token: s.control.token, StatusToken: s.statusToken,
 		Supervisor: os.Getpid(), Database: s.dsn(), Data: s.data, Archive: s.cfg.Archive, Sync: s.cfg.Sync, Services: s.services, Insecure: s.cfg.InsecurePeers,
-		Authority: s.authority(), Autoscale: s.cfg.Autoscale,
+		Authority: s.authority(), Autoscale: s.cfg.Autoscale, Games: s.cfg.Scripts.Commands,
+	}
+	if state.Games != nil {
+		state.Dir, _ = os.Getwd() // without it, a load test tries its own directory
 	}
 	for _, c := range s.children {
 		state.Processes = append(state.Processes, Process{

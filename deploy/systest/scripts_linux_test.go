@@ -15,6 +15,7 @@ import (
 
 	"teahouse/bench/chaos/failover"
 	"teahouse/bench/load/swarm"
+	"teahouse/bench/report"
 	"teahouse/deploy/cluster"
 	"teahouse/deploy/internal/checkout"
 	"teahouse/node/host"
@@ -126,5 +127,32 @@ func killWorkers(ctx context.Context, stateFile string, workers int) {
 				}
 			}
 		}
+	}
+}
+
+// The draw-and-guess example's player script draws and guesses while a leader is killed, and the audit checks all of its signals.
+func TestPlayerScriptFailover(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	dir, state := scriptExamples(t, "node"), filepath.Join(t.TempDir(), "state.json")
+	for _, name := range []string{"main.js", "rules.js", "player.js"} {
+		text, err := os.ReadFile("../example/draw/" + name)
+		must(t, err)
+		must(t, os.WriteFile(filepath.Join(dir, name), text, 0o600))
+	}
+	queues := filepath.Join(dir, "draw.json")
+	must(t, os.WriteFile(queues, []byte(`{"queues": [{"name": "bench", "open_seats": false, "start_after": "1s",
+		"modes": [{"name": "draw", "game": "draw", "rules": {"seconds": 5}}]}]}`), 0o600))
+	start(t, cluster.Config{Nodes: 3, State: state, Queues: queues, Scripts: host.Scripts{
+		Commands: []string{fmt.Sprintf("node '%s/main.js'", dir)}, Workers: 1, Timeout: 30 * time.Second,
+	}})
+	f, err := failover.New(failover.Config{
+		State: state, Role: failover.Leader, Tries: 1, Players: 32, Pace: time.Second,
+		Play: swarm.Play{Player: fmt.Sprintf("node '%s/player.js'", dir)}, Heal: patience, Logger: warnings(t),
+	})
+	must(t, err)
+	r, err := f.Run(t.Context())
+	if err != nil || !r.Held() || len(r.Tries) != 1 || r.Tries[0].Moves == 0 || r.Signals.DelayMS.Max == 0 || r.Tries[0].Audit.Skipped&report.CheckAudience != 0 {
+		t.Fatalf("%+v, %v", r.Tries, err)
 	}
 }

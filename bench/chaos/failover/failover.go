@@ -19,6 +19,7 @@ import (
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"sync"
 	"syscall"
@@ -134,7 +135,7 @@ type Try struct {
 	OutageCause string       `json:"longest_outage_cause"`
 	Felt        int          `json:"players_1s"` // players with an outage of 1 s or more
 	Unreachable int          `json:"prompts_unreachable"`
-	InFlight    int          `json:"in_flight"` // unanswered moves on the victim; for a follower, those that it replicates
+	InFlight    int          `json:"in_flight"` // unanswered moves and fresh signals on the victim; for a follower, those that it replicates
 	Moves       int          `json:"moves_acked"`
 	Hands       int          `json:"hands_finished"`
 	Disconnects int          `json:"disconnects"`
@@ -147,6 +148,8 @@ type Try struct {
 	// As in report.Summary.
 	Turnout        report.Turnout `json:"turnout,omitzero"`
 	GeneratorShort bool           `json:"generator_short_of_cpu,omitempty"`
+	ScriptLimit    string         `json:"script_limit,omitempty"`
+	Signals        report.Signals `json:"signals,omitzero"`
 
 	Outage *Outage `json:"outage,omitempty"` // only for the Database role
 }
@@ -165,6 +168,11 @@ type Result struct {
 	FaultGap  Quantiles `json:"fault_gap_ms"`
 	BackGap   Quantiles `json:"return_gap_ms"`
 	Turns     []Turn    `json:"turns,omitempty"` // results per fault, if Config.Turns is set
+
+	// Interrupted says that the run ended before its last try.
+	Interrupted bool `json:"interrupted,omitempty"`
+	// Signals has the counts of all tries, their mean rates, and the worst try's delay.
+	Signals report.Signals `json:"signals,omitzero"`
 
 	Latency  report.Millis    `json:"move_latency_ms"` // over the moves of all tries
 	Run      *report.Run      `json:"run,omitempty"`
@@ -301,7 +309,9 @@ const minNodes = 3
 func (f *Failover) Run(ctx context.Context) (r Result, err error) {
 	r = Result{Role: f.cfg.Role, Fault: f.cfg.faultNames()}
 	defer func() {
+		r.Interrupted = len(r.Tries) < f.cfg.Tries
 		r.summarize()
+		r.sumSignals()
 		r.summarizeTurns(f.cfg.Turns)
 		r.Latency, r.Timeline = f.timeline.Latency(), f.timeline.Timeline()
 	}()
@@ -342,6 +352,18 @@ func (f *Failover) Run(ctx context.Context) (r Result, err error) {
 		f.cfg.Report(try, counts)
 	}
 	return r, nil
+}
+
+func (r *Result) sumSignals() {
+	tries := slices.Concat(r.Tries, r.Repeated)
+	for _, t := range tries {
+		r.Signals.Add(t.Signals)
+		if t.Signals.DelayMS.P99 > r.Signals.DelayMS.P99 {
+			r.Signals.DelayMS = t.Signals.DelayMS
+		}
+	}
+	r.Signals.SentPerS /= float64(max(1, len(tries)))
+	r.Signals.ReceivedPerS /= float64(max(1, len(tries)))
 }
 
 // struck reports whether the fault hit moves in flight and, if the role requires it, a leader. The victim may have

@@ -33,6 +33,7 @@ func (f *Failover) try(ctx context.Context, number uint64) (Try, error) {
 		State: f.cfg.State, Addr: f.cfg.Addr, Players: f.cfg.Players, Hands: f.cfg.Hands, Pace: f.cfg.Pace, Hurry: true,
 		Seed: f.cfg.Seed + number, Duration: longPlay, Acknowledged: f.cfg.Acknowledged, Logger: f.cfg.Logger,
 		Timeline: &f.timeline, Progress: f.cfg.Progress, Queue: f.cfg.Play.Queue, Mode: f.cfg.Play.Mode, Binary: f.cfg.Play.Binary,
+		Player: f.cfg.Play.Player,
 	})
 	if err != nil {
 		return Try{}, err
@@ -62,6 +63,10 @@ func (f *Failover) try(ctx context.Context, number uint64) (Try, error) {
 	if o.err != nil {
 		return Try{}, fmt.Errorf("swarm: %w", o.err)
 	}
+	if err := o.sum.Incomplete(); err != nil {
+		return Try{}, err
+	}
+	try.Signals, try.ScriptLimit = o.sum.Signals, o.sum.ScriptLimit
 	try.Resumes, try.Departures, try.Snapshots = o.sum.Resumes, o.sum.Departures, o.sum.Snapshots
 	try.GapMS, try.Disconnects, try.Audit = o.sum.LongestGapMS, o.sum.Disconnects, o.sum.Audit
 	try.OutageMS, try.OutageCause, try.Felt = o.sum.LongestOutageMS, o.sum.Outages.Cause, o.sum.Outages.Felt

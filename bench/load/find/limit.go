@@ -24,12 +24,16 @@ const (
 	Configured Resource = "configured limit"
 
 	Generator  Resource = "load generator"
+	Script     Resource = "player script"
 	NotReached Resource = "not reached"
 	Unknown    Resource = "unknown"
 )
 
 // OfNodes reports whether each node has its own share of the resource.
 func (r Resource) OfNodes() bool { return r == Workers || r == NodeCPU || r == Pipeline || r == Disk }
+
+// ofGenerator reports whether the resource is not the cluster's.
+func (r Resource) ofGenerator() bool { return r == Generator || r == Script }
 
 // Limit is a resource, with the measurement that points to it.
 type Limit struct {
@@ -54,6 +58,9 @@ type Usage struct {
 	FullAt float64 `json:"full_at,omitempty"`
 	// Unseen names the processes that did not report. The totals lack their part.
 	Unseen []string `json:"unseen,omitempty"`
+
+	// KeptBytes is the size of all kept signals at the end.
+	KeptBytes float64 `json:"kept_signal_bytes,omitempty"`
 
 	// Totals per second, with the work of bots and replicas, and the idle load.
 	NodeCores    float64 `json:"node_cores"` // without the workers of scripted games
@@ -96,10 +103,13 @@ func (u *Usage) busy() float64 { return u.busiest().Busy }
 func diagnose(step Step) Limit {
 	generator := Limit{Generator, fmt.Sprintf("its share of the result was %.0f %% at %d players; give it more cores, or run several swarms",
 		100*step.GeneratorShare, step.Players)}
+	if step.script != "" {
+		return Limit{Script, step.script}
+	}
 	if step.generator {
 		return generator
 	}
-	limit := step.Usage.explain(step.MoveLatencyMS)
+	limit := step.Usage.explain(step.Signals.Slowest(report.Phase{MoveLatencyMS: step.MoveLatencyMS}).MoveLatencyMS)
 	if independent := limit.Resource == Configured || limit.Resource == Workers; step.starved && !independent {
 		return generator
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"teahouse/bench/load/swarm"
 	"teahouse/bench/report"
 )
 
@@ -49,7 +50,10 @@ func (s *search) result(err error) Result {
 	for _, t := range s.gate {
 		r.Gate = append(r.Gate, t.String())
 	}
+	_, ofScript := errors.AsType[*swarm.ScriptError](err)
 	switch {
+	case ofScript:
+		r.Error, r.Limit = err.Error(), Limit{Script, err.Error()}
 	case err != nil:
 		r.Error, r.Limit = err.Error(), Limit{Unknown, "the search ended early: " + err.Error()}
 	case len(s.failed) == 0:
@@ -66,7 +70,7 @@ func (s *search) result(err error) Result {
 	if float64(peak) > unsteady*float64(r.Players+s.seats) {
 		r.Warning = fmt.Sprintf("%d players held earlier, so the cluster or its machines changed during the search; repeat it", peak)
 	}
-	r.LowerBound = err != nil || r.Limit.Resource == NotReached || r.Limit.Resource == Generator
+	r.LowerBound = err != nil || r.Limit.Resource == NotReached || r.Limit.Resource.ofGenerator()
 	return r
 }
 
@@ -75,7 +79,7 @@ func (s *search) limit() (Step, Limit) {
 	for _, step := range slices.Backward(s.failed) {
 		limit := diagnose(step)
 		near := float64(step.Players) <= (1+leastRise)*float64(s.ceiling().Players)
-		if near && limit.Resource != Unknown && limit.Resource != Generator {
+		if near && limit.Resource != Unknown && !limit.Resource.ofGenerator() {
 			return step, limit
 		}
 	}
@@ -108,12 +112,23 @@ func (r Result) Check() error {
 	return fmt.Errorf("no capacity was found: even with %d players, %s", r.Failed.Players, r.Failed.Failure)
 }
 
+// Incomplete returns an error if the search has ended early.
+func (r Result) Incomplete() error {
+	if r.Error == "" {
+		return nil
+	}
+	return errors.New("the search ended early: " + r.Error)
+}
+
 // Capacity describes the load that the cluster holds.
 func (r Result) Capacity() string {
 	if err := r.Check(); err != nil {
 		return err.Error()
 	}
 	text := fmt.Sprintf("%d players, %s moves per second", r.Players, report.Number(r.MovesPerS))
+	if signals := r.Held.Signals; signals.Any() {
+		text = fmt.Sprintf("%d players, %s moves and %s signals per second", r.Players, report.Number(r.MovesPerS), report.Number(signals.SentPerS))
+	}
 	if r.LowerBound {
 		text = "at least " + text
 	}
@@ -128,8 +143,8 @@ func (r Result) Capacity() string {
 
 // String names the resource and the evidence.
 func (l Limit) String() string {
-	if l.Resource == Generator {
-		return "the load generator, not the cluster: " + l.Evidence
+	if l.Resource.ofGenerator() {
+		return "the " + string(l.Resource) + ", not the cluster: " + l.Evidence
 	}
 	return string(l.Resource) + ": " + l.Evidence
 }
@@ -185,10 +200,13 @@ func (r Result) Print(out io.Writer) error {
 	} else if err := r.Swarm.Print(out); err != nil {
 		return err
 	}
-	fmt.Fprintf(w, "gate\t%s, and no waiting line\n", strings.Join(r.Gate, ", "))
+	fmt.Fprintf(w, "gate\t%s, %.0f %% of the pace, and no waiting line\n", strings.Join(r.Gate, ", "), 100*(1-report.MaxSlowdown))
 	fmt.Fprintf(w, "capacity\t%s\n", r.Capacity())
 	if r.Players > 0 {
 		fmt.Fprintf(w, "move latency\t%v\n", r.Held.MoveLatencyMS)
+	}
+	for _, row := range r.Held.Signals.Rows() {
+		fmt.Fprintf(w, "%s\t%s\n", row[0], row[1])
 	}
 	if r.Failed.Failure != "" && r.Players > 0 {
 		fmt.Fprintf(w, "failed\twith %d players, %s\n", r.Failed.Players, r.Failed.Failure)

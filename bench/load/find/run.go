@@ -39,6 +39,13 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
+	if cfg.Swarm.Player != "" {
+		more, err := signalGate(cfg.Gate)
+		if err != nil {
+			return Result{}, err
+		}
+		g = append(g, more...)
+	}
 	if cfg.Most < 0 || cfg.Confirm < 0 || cfg.Finish < 0 {
 		return Result{}, errors.New("swarm: values must not be negative")
 	}
@@ -59,7 +66,7 @@ func Run(ctx context.Context, cfg Config) (Result, error) {
 	s := search{gate: g, most: most, confirm: cmp.Or(cfg.Confirm, 30*time.Second), judged: cfg.Judged}
 	select {
 	case <-players.Playing():
-		r := &swarmRig{population: players, ended: ended, survey: survey{state: cfg.Swarm.State, pages: cfg.Swarm.Status, token: cfg.Swarm.StatusToken}}
+		r := &swarmRig{population: players, ended: players.Ending(), survey: survey{state: cfg.Swarm.State, pages: cfg.Swarm.Status, token: cfg.Swarm.StatusToken}}
 		s.rig, r.wholeTables = r, len(cfg.Swarm.Mix) < 2
 		s.seats, _ = players.Seating()
 		err = s.run(ctx)
@@ -91,7 +98,7 @@ type population interface {
 // swarmRig implements rig.
 type swarmRig struct {
 	population
-	ended  <-chan struct{} // closed when the swarm's Run has returned
+	ended  <-chan struct{} // closed when the swarm's steady play has ended
 	survey survey
 
 	wholeTables bool // the players fill their tables, because they are in one queue
@@ -125,7 +132,8 @@ func (r *swarmRig) play(ctx context.Context, d time.Duration) (Step, error) {
 func stepOf(i report.Interval) Step {
 	return Step{
 		Players: i.Wanted, Present: i.Players, InLine: i.InLine, DurationS: i.DurationS, MovesPerS: i.MovesPerS, HandsPerS: float64(i.Hands) / i.DurationS,
-		MoveLatencyMS: i.MoveLatencyMS, MatchWaitMS: i.MatchWaitMS, GeneratorShare: i.GeneratorShare(),
+		MoveLatencyMS: i.MoveLatencyMS, MatchWaitMS: i.MatchWaitMS, GeneratorShare: i.GeneratorShare(), Slowdown: i.Slowdown, Signals: i.Signals,
+		deciding: i.Effort.Deciding, script: i.Effort.ScriptLimit(),
 		unplayed: i.Unplayed() != nil, starved: i.Starved(), overworked: report.Phase{Effort: i.Effort}.Starved(),
 	}
 }

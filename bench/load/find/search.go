@@ -13,6 +13,8 @@ import (
 	"math"
 	"slices"
 	"time"
+
+	"teahouse/bench/report"
 )
 
 const (
@@ -41,7 +43,7 @@ const (
 )
 
 var (
-	errNoMoves = errors.New("the players made no move; try a shorter --pace, and check the game with a swarm without --find")
+	errNoMoves = fmt.Errorf("%w; or try a shorter --pace", report.ErrIdle)
 	errStuck   = errors.New("the load could not be lowered, because the rounds did not end")
 )
 
@@ -186,7 +188,7 @@ func (s *search) reach(ctx context.Context, players int) error {
 	}
 }
 
-// measure judges the first period of a length in which a move was made, or something failed.
+// measure judges the first period of a length with a move or a signal, or something failed.
 func (s *search) measure(ctx context.Context, length time.Duration) (Step, error) {
 	for spent := time.Duration(0); spent < patience; spent += length {
 		step, err := s.rig.play(ctx, length)
@@ -194,7 +196,7 @@ func (s *search) measure(ctx context.Context, length time.Duration) (Step, error
 			return step, err
 		}
 		step.Failure, step.generator = s.gate.judge(step)
-		if step.Failure != "" || step.MovesPerS > 0 {
+		if step.Failure != "" || step.MovesPerS > 0 || step.Signals.Received > 0 {
 			return step, nil
 		}
 	}

@@ -99,6 +99,7 @@ func (u *Usage) addNode(was, now host.Status, seconds float64) {
 	name := now.Node
 	rate := func(from, to uint64) float64 { return float64(to-from) / seconds }
 	u.Nodes, u.Tables = max(u.Nodes, len(now.Members)), max(u.Tables, now.Queues.Tables)
+	u.KeptBytes += float64(now.Signals.KeptBytes)
 	u.RaftBytes += rate(was.Raft.SentBytes, now.Raft.SentBytes)
 	u.LogBytes += rate(was.Raft.LogBytes, now.Raft.LogBytes)
 	u.Syncs += rate(was.Raft.Syncs, now.Raft.Syncs)

@@ -14,6 +14,11 @@ import (
 // replicas is the number of nodes that apply each move, in a cluster that has so many.
 const replicas = 3
 
+const (
+	clientsRow     = "network to clients"
+	unmeasuredMark = "*"
+)
+
 // found is the capacity that bench swarm --find has measured.
 type found struct {
 	find.Result
@@ -29,15 +34,24 @@ func Found(r find.Result, nodes int) (Costs, error) {
 	f := &found{r, cmp.Or(nodes, u.Nodes)}
 	switch {
 	case !(r.MovesPerS > 0):
-		return Costs{}, errors.New("the result has no move rate")
+		return Costs{}, errors.New("the result has no move rate, and a plan counts all costs per move")
 	case f.nodes < 1:
 		return Costs{}, errors.New("the search had no --status, so the size of its cluster is unknown: give it with --measured-nodes")
 	}
 	c := Known()
 	c.found = f
+	records := r.Swarm.Records
+	if records.Hands > 0 {
+		c.ArchiveBytes = float64(records.Bytes) / float64(records.Hands)
+		c.TableKB += replicas * garbage * float64(records.StateBytes) / float64(records.Hands) / 1000
+	}
+	if hands := f.handsPerS(); hands > 0 {
+		c.MovesPerHand = r.MovesPerS / hands
+	}
 	if !f.hasTotals() {
 		return c, nil
 	}
+	c.TableKB += u.KeptBytes / float64(max(1, u.Tables)) / 1000
 	// Further moves cost the same: a node of the plan is at most as busy as the measured ones, so its batches are no larger.
 	perMove := func(total float64) float64 { return total / r.MovesPerS }
 	c.MovesPerS, c.Batched = r.MovesPerS, Batched{}
@@ -48,10 +62,32 @@ func Found(r find.Result, nodes int) (Costs, error) {
 	if f.nodes >= replicas {
 		c.RaftBytes = perMove(u.RaftBytes)
 	}
-	if hands := r.Held.HandsPerS; hands > 0 {
-		c.MovesPerHand, c.QueriesPerHand = r.MovesPerS/hands, u.Queries/hands
-	}
+	c.QueriesPerHand = perMove(u.Queries) * c.MovesPerHand
 	return c, nil
+}
+
+// handsPerS prefers the moves per hand of all records, because tables that began together end together, and so may miss a short step.
+// It returns 0 if no hand has ended.
+func (f *found) handsPerS() float64 {
+	if records := f.Swarm.Records; records.Moves > 0 {
+		return f.MovesPerS * float64(records.Hands) / float64(records.Moves)
+	}
+	return f.Held.HandsPerS
+}
+
+// measured reports whether the search has measured all that a row of a plan rests on.
+func (f *found) measured(row string) bool {
+	switch row {
+	case "nodes", "shards":
+		return true
+	case "gateways", "disk per node", clientsRow:
+		return f.hasTotals()
+	case "network between nodes":
+		return f.hasTotals() && f.nodes >= replicas
+	case "hand archives":
+		return f.Swarm.Records.Hands > 0 && f.handsPerS() > 0
+	}
+	return false
 }
 
 // FoundPace returns the time between two moves of one player in the search that the costs are from, or 0 if they are not from one.
@@ -69,6 +105,8 @@ func (c Costs) PaceFor(think time.Duration) (time.Duration, error) {
 	switch {
 	case think < 0:
 		return 0, errors.New("plan: --pace must not be negative")
+	case f.Held.Signals.Any():
+		return 0, errors.New("plan: signals do not follow --pace; leave it out, or search again with that pace")
 	case f.PaceS == nil:
 		return 0, errors.New("plan: the search's result lacks its --pace; leave that out, or search again")
 	}
@@ -153,8 +191,14 @@ func (f *found) basis(p Plan) string {
 	if f.nodes < replicas && f.Limit.Resource != find.Workers {
 		text += "\nThe measured cluster lacked replicas, and the plan prices each of them like a leader. Search on three nodes for a closer figure."
 	}
+	text += "\n" + unmeasuredMark + " Not measured, or only in part: the rest is from mahjong on the benchmark machine."
 	if f.hasTotals() {
-		return text + "\nMemory, record sizes, the database's CPU time and the failover pause are those of mahjong on the benchmark machine."
+		text += " A gateway's traffic with nodes is taken to equal that with clients."
+	} else {
+		text += " The search lacked the status of some processes."
 	}
-	return text + "\nThe search lacked the status of some processes, so all rows but the first are those of mahjong on the benchmark machine."
+	if f.Swarm.Records.Hands == 0 {
+		return text + " It read no record from the database; give it --db, or a longer --grace."
+	}
+	return text + fmt.Sprintf(" The sizes of records and states are the means of %d hands.", f.Swarm.Records.Hands)
 }

@@ -3,8 +3,10 @@ package plan
 import (
 	"math"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"teahouse/bench/load/find"
 	"teahouse/bench/report"
@@ -82,5 +84,37 @@ func TestPlanRefusesAFailedSearch(t *testing.T) {
 		if _, _, err := planFrom(t, r, 0, Load{Players: 100}); err == nil || !strings.Contains(err.Error(), says) {
 			t.Errorf("want %q, got %v", says, err)
 		}
+	}
+}
+
+func TestPlanUsesWhatWasMeasuredAndMarksTheRest(t *testing.T) {
+	r := searched(3, find.Workers)
+	guessed, text, _ := planFrom(t, r, 0, Load{Players: 120})
+	if !slices.Contains(guessed.Unmeasured, "hand archives") || !strings.Contains(text, "GB per day *") || !strings.Contains(text, "give it --db") {
+		t.Errorf("the archives of mahjong are not marked:\n%s", text)
+	}
+
+	r.Swarm.Records = report.Records{Hands: 10, Moves: 300, Bytes: 1e6, StateBytes: 1e5}
+	r.Held.Usage.ClientBytes, r.Held.Usage.KeptBytes = 1e6, 118*40e3
+	p, text, _ := planFrom(t, r, 0, Load{Players: 120})
+	unmeasured := "memory per node, coordinator, failover pause, memory per gateway, database, database size, total gateway network"
+	near := func(a, b float64) bool { return math.Abs(a-b) < 0.01 }
+	if !near(p.ArchiveGB, 2*1e5*86400/1e9) || !near(p.ClientsOnlyMbit, 8) || !near(p.QueriesS, 30) || !near(p.NodeMB-guessed.NodeMB, 120*(60+40)/3/1e3) ||
+		strings.Join(p.Unmeasured, ", ") != unmeasured || strings.Count(text, "*") != len(p.Unmeasured)+1 {
+		t.Errorf("%q\n%s", p.Unmeasured, text)
+	}
+
+	r.Held.Usage.Nodes = 1
+	if p, _, _ := planFrom(t, r, 0, Load{Players: 120}); !slices.Contains(p.Unmeasured, "network between nodes") {
+		t.Errorf("one node has measured replication: %q", p.Unmeasured)
+	}
+	r.Held.Usage.Nodes, r.Held.Usage.Unseen = 3, []string{"node-2"}
+	if p, _, _ := planFrom(t, r, 0, Load{Players: 120}); len(p.Unmeasured) != 11 {
+		t.Errorf("without a node's status: %q", p.Unmeasured)
+	}
+	r.Held.Signals.Sent, r.PaceS = 1, new(1.0)
+	c, _ := Found(r, 0)
+	if _, err := c.PaceFor(time.Second); err == nil {
+		t.Error("another pace scales the signals")
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -73,6 +74,10 @@ type Plan struct {
 	Syncs      float64 `json:"node_syncs_per_s"`
 	PauseMS    float64 `json:"failover_pause_ms"` // 0 = not measured
 	Beyond     float64 `json:"times_measured"`    // the move rate as a multiple of the highest measured one
+
+	// A plan from a search has the part of ClientMbit that is with clients, and names the rows that the search has not measured.
+	ClientsOnlyMbit float64  `json:"clients_mbit_per_s,omitempty"`
+	Unmeasured      []string `json:"unmeasured,omitempty"`
 
 	// The players that the nodes can serve, with all up and with one down.
 	Holds          int `json:"holds_players"`
@@ -149,13 +154,21 @@ func Make(c Costs, l Load) (p Plan, err error) {
 	p.RaftMbit = (c.curve(c.RaftBytes, c.Batched.RaftBytes, c.Batched.MovesPerS, 0.5).at(rate) + rate*sizes.raftBytes) * float64(p.Nodes) * 8 / 1e6
 	p.LogMB = (c.curve(c.LogBytes, c.Batched.LogBytes, c.Batched.MovesPerS, 0.5).at(rate) + rate*sizes.logBytes) / 1e6
 	p.Syncs = c.curve(c.Syncs, c.Batched.Syncs, c.Batched.MovesPerS, 0).at(rate)
+	if c.found != nil {
+		p.ClientsOnlyMbit = p.ClientMbit / 2
+		for _, row := range p.Rows() {
+			if !c.found.measured(row[0]) {
+				p.Unmeasured = append(p.Unmeasured, row[0])
+			}
+		}
+	}
 	return p, nil
 }
 
 // Rows returns the plan as table rows: resource, amount and explanation.
 func (p Plan) Rows() [][3]string {
 	n := report.Number
-	return append([][3]string{
+	rows := [][3]string{
 		p.nodesRow(),
 		{"memory per node", n(p.NodeMB) + " MB", fmt.Sprintf("%d tables, each replicated on three nodes", p.Tables)},
 		{"disk per node", n(p.LogMB) + " MB/s", fmt.Sprintf("about %s fsyncs per second", n(p.Syncs))},
@@ -169,7 +182,17 @@ func (p Plan) Rows() [][3]string {
 		{"hand archives", n(p.ArchiveGB) + " GB per day", "at this load all day"},
 		{"total gateway network", n(p.ClientMbit) + " Mbit/s", "in and out, to clients and nodes"},
 		{"network between nodes", n(p.RaftMbit) + " Mbit/s", "in the shards' Raft logs"},
-	}, p.matches.rows()...)
+	}
+	if p.costs.found != nil {
+		rows = append(rows, [3]string{clientsRow, n(p.ClientsOnlyMbit) + " Mbit/s", "in and out"})
+	}
+	rows = append(rows, p.matches.rows()...)
+	for i := range rows {
+		if slices.Contains(p.Unmeasured, rows[i][0]) {
+			rows[i][1] += " " + unmeasuredMark
+		}
+	}
+	return rows
 }
 
 // Print writes the plan as a table, followed by the settings that it needs and its Basis.

@@ -6,6 +6,9 @@ import (
 	"teahouse/pkg/game/budget"
 )
 
+// garbage is the memory that a process holds for each byte that it uses.
+const garbage = 2
+
 // sizes is what a game's state and views add to the measured costs.
 type sizes struct {
 	tableBytes                        float64 // memory of a table on all its replicas
@@ -21,7 +24,7 @@ func (l Load) checkSizes() error {
 
 // sizes estimates the extra costs of the game's state and views, as in the capacity guide's section "Your game".
 func (l Load) sizes(movesPerHand float64) sizes {
-	const seats, garbage = 4, 2
+	const seats = 4
 	state, views := float64(l.StateBytes), seats*float64(l.ViewBytes)
 	logged := (state + views) / movesPerHand
 	return sizes{

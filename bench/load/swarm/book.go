@@ -176,6 +176,7 @@ func (b *book) audit(ctx context.Context, c *chapter) bool {
 		r.EventsWrong++
 		r.Notes = append(r.Notes, fmt.Sprintf("table %v hand %d: archive.hand returned an archive that differs from the database", c.id, s.Hand))
 	}
+	r.Add(audit.CheckOrder(c.id, c.seats))
 	delete(b.samples, c.id)
 	for _, release := range c.releases {
 		release()
@@ -242,7 +243,7 @@ func (b *book) chapterLocked(id game.TableID) *chapter {
 func (b *book) addLocked(c *chapter, s *audit.Seat, companions int) {
 	c.seats = append(c.seats, s)
 	const seatBytes, moveBytes = 256, 48
-	size := seatBytes + moveBytes*cap(s.Moves) + s.Stream.Size()
+	size := seatBytes + moveBytes*cap(s.Moves) + s.Stream.Size() + s.Signals.Size()
 	c.size += size
 	b.size += size
 	if c.companions = max(c.companions, companions); c.companions > 0 && len(c.seats) >= c.companions {

@@ -17,6 +17,7 @@ import (
 	"teahouse/bench/harness/origin"
 	"teahouse/bench/harness/target"
 	"teahouse/bench/report"
+	"teahouse/node/shard/scriptpool"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
 )
@@ -42,6 +43,7 @@ type Config struct {
 	Mode        string        // mode of the queue; "" = its first
 	Mix         []Share       // several queues, instead of Queue and Mode
 	Binary      string        // node binary with the mode's game, if that is not built in; default: that of the state file
+	Player      string        // command of a player script, or of a scripted game for its bot; "" = the bot of a local cluster's game
 	Hands       uint32        // hands per round; default 1, which in an open-ended mode selects the mode's own number
 	Stay        float64       // mean number of hands after which a player leaves an open table; default 5
 	Vanish      float64       // share of departures from open tables in which the player disconnects and keeps the chair, from 0 to 1
@@ -88,6 +90,9 @@ type Config struct {
 	Logger   *slog.Logger   // default: none
 }
 
+// Endless is the Config.Duration of a run that lasts until it is stopped.
+const Endless = 100 * 365 * 24 * time.Hour
+
 // Length returns the planned length of steady play.
 func (c Config) Length() time.Duration {
 	length, _ := span(c.Stages)
@@ -98,6 +103,9 @@ func (c Config) Length() time.Duration {
 func (c Config) Title() string {
 	if _, peak := span(c.Stages); peak > 0 {
 		return fmt.Sprintf("up to %d players for %v", peak, c.Length())
+	}
+	if c.Duration == Endless {
+		return fmt.Sprintf("%d players until stopped", c.Players)
 	}
 	return fmt.Sprintf("%d players for %v", c.Players, c.Duration)
 }
@@ -127,6 +135,14 @@ func (c Config) withDefaults() (Config, error) {
 		}
 		c.Players = 1
 		c.Duration, c.MaxPlayers = span(c.Stages)
+	}
+	if c.Player != "" {
+		if _, err := scriptpool.ParseCommand(c.Player); err != nil {
+			return c, fmt.Errorf("swarm: --player: %w", err)
+		}
+		if c.Rate > 0 {
+			return c, errors.New("swarm: a script decides when its players move; with --player, use --pace instead of --rate")
+		}
 	}
 	if c.Mix != nil && (c.Queue != "" || c.Mode != "") {
 		return c, errors.New("swarm: --mix names the queues and their modes; leave out --queue and --mode")

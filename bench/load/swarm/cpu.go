@@ -14,7 +14,8 @@ import (
 // cpuMeter sums the CPU time of the cluster's processes and of this one during play.
 // A process that dies counts with its last sample.
 type cpuMeter struct {
-	target target.Target
+	target  target.Target
+	workers func() time.Duration // the CPU time of the player script, which counts as this process's
 
 	mu    sync.Mutex
 	spent map[string]*spent // by target.Look.Key
@@ -38,8 +39,10 @@ type spent struct {
 
 // newCPUMeter returns a meter that calls seen with each sample.
 func newCPUMeter(t target.Target, seen func([]target.Look)) *cpuMeter {
-	return &cpuMeter{target: t, spent: make(map[string]*spent), seen: seen}
+	return &cpuMeter{target: t, spent: make(map[string]*spent), seen: seen, workers: func() time.Duration { return 0 }}
 }
+
+func (m *cpuMeter) generator() time.Duration { return cpu.Self() + m.workers() }
 
 // begin starts counting from zero, and end stops it. They may be called alternately.
 func (m *cpuMeter) begin() {
@@ -49,7 +52,7 @@ func (m *cpuMeter) begin() {
 	m.mu.Unlock()
 	m.stop = make(chan struct{})
 	m.look(true)
-	m.self = -cpu.Self()
+	m.self = -m.generator()
 	m.done.Go(func() {
 		tick := time.NewTicker(step)
 		defer tick.Stop()
@@ -67,7 +70,7 @@ func (m *cpuMeter) begin() {
 func (m *cpuMeter) end() {
 	close(m.stop)
 	m.done.Wait()
-	m.self += cpu.Self()
+	m.self = max(0, m.self+m.generator()) // a worker that has died counts no longer
 	m.look(false)
 }
 
@@ -96,7 +99,7 @@ func (m *cpuMeter) look(first bool) {
 
 // rate updates the cores and memory in use since the previous sample.
 func (m *cpuMeter) rate(looks []target.Look, now time.Time) {
-	used := [3]float64{2: cpu.Self().Seconds()}
+	used := [3]float64{2: m.generator().Seconds()}
 	for _, s := range m.spent {
 		switch took := (s.before + s.last - s.first).Seconds(); s.role {
 		case "gateway":

@@ -155,7 +155,8 @@ func (longestOf reading) read(k *outage.Keeper, owed, now time.Time) (longest, o
 	return longest, open
 }
 
-// standing returns the longest outage since Swarm.Lap, and the number of players in an ongoing outage of at least 1 s (felt).
+// standing returns the longest outage since Swarm.Lap, and the number of players in an ongoing outage of at least 1 s (felt) or at a
+// table without a leader.
 func (s *Swarm) standing(now time.Time) (longest time.Duration, out int) {
 	s.lap.Lock()
 	defer s.lap.Unlock()
@@ -164,14 +165,16 @@ func (s *Swarm) standing(now time.Time) (longest time.Duration, out int) {
 		p.watch.due.Or(progressSampler)
 	}
 	for _, p := range s.players {
+		isOut := p.leaderless.Load() // even if the player has sent nothing, as during another's turn
 		p.watch.sample(progressSampler, func(k *outage.Keeper) bool {
 			span, open := reading((*outage.Keeper).Longest).read(k, owed[p], now)
 			s.lap.longest = max(s.lap.longest, span.Length())
-			if open.Length() >= felt {
-				out++
-			}
+			isOut = isOut || open.Length() >= felt
 			return open.Cause != outage.None
 		})
+		if isOut {
+			out++
+		}
 	}
 	return s.lap.longest, out
 }

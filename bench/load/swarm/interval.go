@@ -53,6 +53,8 @@ func (s *Swarm) measure() (report.Interval, *tally) {
 		cores := func(after, before float64) float64 { return max(0, after-before) / seconds }
 		r.Cores = report.CPU{Gateway: cores(used.Gateway, w.used.Gateway), Nodes: cores(used.Nodes, w.used.Nodes), Swarm: cores(used.Swarm, w.used.Swarm)}
 	}
+	s.effort.interval.sampleScript(s.script)
+	r.Signals, r.Slowdown = s.signals.endInterval(r.DurationS), s.effort.interval.moves.end()
 	r.InLine, r.Spare, r.Effort = s.turnout.endInterval(), s.spare(r.Wanted), s.effort.interval.end(r.Cores.Swarm)
 	w.since, w.hands, w.used, w.sampled = now, hands, used, sampled
 	return r, t

@@ -12,6 +12,7 @@ import (
 
 	"teahouse/bench/audit"
 	"teahouse/bench/report"
+	"teahouse/node/shard/scriptpool"
 	"teahouse/pkg/client"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -25,9 +26,11 @@ type lane struct {
 	queue *wirepb.QueueInfo
 	mode  *wirepb.ModeInfo
 	hands uint32
+	bot   *scriptpool.Pool // the game's script, if its bot chooses the moves that are not listed
 
 	seated     atomic.Int64 // seats taken
 	handsSeen  atomic.Int64 // finished hands, counted by our players in seat 0
+	played     atomic.Bool  // some player has made a move or received a signal
 	autoPlayed atomic.Bool  // some player could not choose a move
 
 	fullAt atomic.Pointer[time.Time] // when a player was last told that there is no capacity for its table; nil = never
@@ -173,7 +176,7 @@ func (s *Swarm) queues(seconds float64) (all []report.Queue) {
 	defer s.meter.mu.Unlock()
 	for _, l := range s.lanes {
 		t := &l.measured
-		q := report.Queue{Name: l.name(), Weight: l.Weight, MovesAcked: t.moves, MovesPerS: perSecond(t.moves, seconds)}
+		q := report.Queue{Name: l.name(), Weight: l.Weight, MovesAcked: t.moves, MovesPerS: perSecond(t.moves, seconds), Idle: !l.played.Load()}
 		q.MoveLatencyMS = s.meter.keepLocked("queues."+q.Name+".move_latency_ms", &t.took)
 		q.MatchWaitMS = s.meter.keepLocked("queues."+q.Name+".match_wait_ms", &t.waits)
 		for _, p := range s.players {

@@ -25,6 +25,7 @@ type meter struct {
 	gap         atomic.Int64 // longest wait for a move's answer, in nanoseconds
 	snapshots   atomic.Int64
 	vanished    atomic.Int64
+	chats       atomic.Int64
 	limited     atomic.Int64              // refusals with TOO_OFTEN
 	waiting     atomic.Int64              // notices that a table has no leader
 	moving      atomic.Int64              // notices that a table is moving to another node
@@ -357,6 +358,7 @@ func (m *meter) into(sum *report.Summary) {
 		p.Steady.MovesAcked, p.Steady.MovesPerS, p.Steady.MoveLatencyMS = m.inPlay(), sum.MovesPerS, steady
 		p.WindDown.MovesAcked, p.WindDown.MovesPerS, p.WindDown.MoveLatencyMS = rest, perSecond(rest, p.WindDown.DurationS), windDown
 	}
+	sum.Chats = int(m.chats.Load())
 	sum.Snapshots = int(m.snapshots.Load())
 	sum.Notices = report.Notices{Waiting: int(m.waiting.Load()), Moving: int(m.moving.Load())}
 	sum.LongestGapMS = float64(max(m.gap.Load(), m.earlierGap.Load())) / 1e6

@@ -19,6 +19,7 @@ import (
 // Play says what a swarm plays, for commands that run one.
 type Play struct {
 	Queue, Mode, Binary string // the queue, its mode, and the node binary of a third-party game; Config has the defaults
+	Player              string // as in Config
 }
 
 // binaryTimeout bounds the wait for a binary's list of games.
@@ -130,7 +131,7 @@ func (s *Swarm) ownNotAudited(l *lane) (not []string) {
 		not = append(not, fmt.Sprintf("that events and views equal a replay of each hand (needs --binary FILE with the game %s)", name))
 	}
 	if l.autoPlayed.Load() {
-		not = append(not, "moves and timeouts of seats left to auto-play (needs prompts that list their moves, or --binary FILE with a bot)")
+		not = append(not, "moves and timeouts of seats left to auto-play (needs prompts that list their moves, --player COMMAND, or --binary FILE with a bot)")
 	}
 	return not
 }

@@ -1,6 +1,7 @@
 package swarm
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"math"
@@ -18,6 +19,7 @@ import (
 	"teahouse/pkg/base/rawio"
 	"teahouse/pkg/base/retry"
 	"teahouse/pkg/client"
+	"teahouse/pkg/client/engine"
 	"teahouse/pkg/game"
 	"teahouse/pkg/mahjong/tablegame"
 	"teahouse/pkg/store"
@@ -45,6 +47,11 @@ type player struct {
 	seat    atomic.Pointer[seat]          // records the pushes of the current table; nil = at no table
 	moving  atomic.Uint64                 // table of the unanswered move, or 0
 	movedAt atomic.Int64                  // when that move was sent, in nanoseconds since Swarm.made
+
+	signalledAt atomic.Int64 // when the player last sent a signal, like movedAt; 0 = never
+	connections atomic.Int64 // how many it has logged in on
+	leaderless  atomic.Bool  // the gateway has said that the player's table has no leader
+	introduced  bool         // the player script has the player's seed; owned by run
 
 	phaseEnd atomic.Int64 // end of the timed phase at the player's table, in nanoseconds since Swarm.made; a past time = none
 	account  account
@@ -139,6 +146,9 @@ func (p *player) viewed(name string) game.Game {
 	if name == tablegame.Name && !p.lane.churns() {
 		return nil // seat.tiles tracks the player's tiles instead
 	}
+	if p.s.scripted(p.lane) {
+		return nil // the actor tracks the view instead
+	}
 	return p.s.games(name)
 }
 
@@ -161,12 +171,18 @@ func (p *player) connect(ctx context.Context, token string) error {
 		name = ""
 	}
 	c, err := client.Dial(ctx, client.Config{
-		OpenTables: true, Token: token,
+		OpenTables: true, Signals: p.s.script != nil, Token: token,
 		Addr: p.s.addr, Name: name, Program: program, Games: p.viewed, Logger: p.s.cfg.Logger, Dial: p.phone.wrap(p.s.dialer()),
 		Hooks: client.Hooks{
-			Received: p.received, Sent: p.sent, Noticed: p.s.meter.noticed, Consume: p.consume, Receivable: p.parking.wake,
-			Resumed: p.connected, Departed: p.connected,
+			Received: p.received, Sent: p.sent, Noticed: p.noticed, Consume: p.consume, Receivable: p.parking.wake,
+			Resumed: p.connected, Departed: p.connected, SignalsDropped: p.s.signals.dropped,
 			MoveAnswered: func(_ game.TableID, _ uint64, code wirepb.Code, took time.Duration) {
+				if code == wirepb.Code_OK {
+					if p.moving.Load() == 0 { // such as a resignation or a switch to auto-play, which is no play
+						return
+					}
+					p.lane.played.Store(true)
+				}
 				p.s.meter.move(p.index, code, took)
 				if code == wirepb.Code_OK && len(p.s.lanes) > 1 && closed(p.s.playing) {
 					p.s.meter.moveIn(p.lane, took)
@@ -188,7 +204,15 @@ func (p *player) connect(ctx context.Context, token string) error {
 	return nil
 }
 
+func (p *player) noticed(n *wirepb.Notice) {
+	p.s.meter.noticed(n)
+	if waiting := n.GetWaiting(); waiting != nil {
+		p.leaderless.Store(!waiting.Over)
+	}
+}
+
 func (p *player) connected() {
+	p.connections.Add(1)
 	if p.phone.online() {
 		p.s.meter.resumed.Add(1)
 	}
@@ -215,6 +239,9 @@ func (p *player) received(e *wirepb.Envelope) {
 	if p.s.deaf.Load() {
 		return // the run is over
 	}
+	if e.GetSignal() != nil || e.GetPong() != nil && e.GetPong().Nonce == engine.ProbeNonce {
+		return // see sent
+	}
 	now := time.Now()
 	if e.GetPush() == nil {
 		p.watch.do(func(k *outage.Keeper) { k.Received(e, now) })
@@ -233,6 +260,7 @@ func (p *player) received(e *wirepb.Envelope) {
 		if b.Push.Kind == wirepb.Push_NOTICE {
 			p.notice(b.Push)
 		} else if s := p.seat.Load(); s != nil && s.note(b.Push, now) {
+			p.leaderless.Store(false)
 			if since, late := s.heard.push(p.s, p.id, b.Push, now); late {
 				p.watch.do(func(k *outage.Keeper) { k.Late(since, now) })
 			}
@@ -251,6 +279,9 @@ func (p *player) received(e *wirepb.Envelope) {
 
 // sent sees every message on its way to the gateway.
 func (p *player) sent(e *wirepb.Envelope) {
+	if e.GetSignal() != nil || e.GetPing() != nil && e.GetPing().Nonce == engine.ProbeNonce {
+		return // the actor measures signals. Their probes may follow on a lost connection, and would seem to wait forever
+	}
 	now, call := time.Now(), e.GetCall()
 	if strings.HasPrefix(call.GetMethod(), "archive.") {
 		return // a slow download for the audit must not count as an outage of the player
@@ -431,6 +462,7 @@ func (p *player) cutOff() {
 func (s *sitting) rise() {
 	p, seat := s.player, s.seat
 	p.seat.Store(nil)
+	p.leaderless.Store(false)
 	p.comeback.end(&p.s.meter, time.Now())
 	seat.mu.Lock()
 	defer seat.mu.Unlock()
@@ -450,6 +482,11 @@ func (s *sitting) rise() {
 	p.s.book.left(id, record, s.companions, s.ending)
 }
 
+// thinkTime draws a think time of at most half of a prompt's limit; 0 = it has none.
+func (p *player) thinkTime(limit time.Duration) time.Duration {
+	return min(cmp.Or(limit, math.MaxInt64)/2, time.Duration(p.rand.ExpFloat64()*float64(p.s.cfg.Pace)))
+}
+
 // think waits for a think time, or for the move's turn in an open loop, which it returns as due. The wind-down may end the wait
 // early. It waits for at most half of the prompt's limit (0 = none), because the audit reports a prompt that times out.
 func (p *player) think(ctx context.Context, limit time.Duration) (due time.Time) {
@@ -461,7 +498,7 @@ func (p *player) think(ctx context.Context, limit time.Duration) (due time.Time)
 	case p.s.rate == nil && p.s.cfg.Pace == 0:
 		return due
 	case p.s.rate == nil:
-		d = min(d, time.Duration(p.rand.ExpFloat64()*float64(p.s.cfg.Pace)))
+		d = p.thinkTime(limit)
 	case !p.s.over(): // the schedule applies until steady play ends; in the wind-down, the pacer sets the rate
 		if turn := p.s.rate.Take(time.Now()); time.Until(turn) <= d {
 			d, due = time.Until(turn), turn

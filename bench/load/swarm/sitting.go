@@ -22,6 +22,8 @@ type sitting struct {
 	probing    bool           // this seat tests the download of hand records
 	witness    *proof.Witness // nil = Config.Proof is not set
 	turns      turns
+	actor      *actor // nil = the player script does not play
+	view       []byte // the latest one, if a script needs it
 	departure  departure
 	ending     ending
 	thinking   bool   // the end of the wind-down has interrupted a think time
@@ -44,6 +46,9 @@ func (s *sitting) attach(ctx context.Context) (err error) {
 		return err
 	}
 	s.lane.seated.Add(1)
+	if s.s.scripted(s.lane) {
+		s.actor = newActor(ctx, s)
+	}
 	if s.lane.churns() {
 		return nil
 	}
@@ -62,6 +67,9 @@ func (s *sitting) proceed(ctx context.Context) error {
 	err := s.play(ctx)
 	if err == errParked {
 		return err
+	}
+	if s.actor != nil {
+		s.actor.end()
 	}
 	if err == errLeaving {
 		s.seat.listenNoLonger()
@@ -84,10 +92,13 @@ func (s *sitting) proceed(ctx context.Context) error {
 	return err
 }
 
+// shed reports whether the player must give up the round.
+func (s *sitting) shed() bool { return s.seat.shed.Load() || s.s.failure.Load() != nil }
+
 // next returns the next event, or parks the player. At an open table it returns errLeaving once the play is over.
 func (s *sitting) next(ctx context.Context) (client.Event, error) {
 	for {
-		shed := s.seat.shed.Load()
+		shed := s.shed()
 		if s.lane.churns() && (shed || s.s.over()) {
 			return client.Event{}, errLeaving
 		}
@@ -104,6 +115,11 @@ func (s *sitting) next(ctx context.Context) (client.Event, error) {
 		if ctx.Err() != nil {
 			return client.Event{}, ctx.Err()
 		}
+		if s.actor != nil {
+			if err := s.actor.proceed(ctx); err != nil {
+				return client.Event{}, err
+			}
+		}
 		if s.parking.park() {
 			return client.Event{}, errParked
 		}
@@ -116,6 +132,12 @@ func (s *sitting) play(ctx context.Context) error {
 		e, err := s.next(ctx)
 		if err != nil {
 			return err
+		}
+		if e.Signal != nil {
+			if s.actor != nil {
+				s.actor.hear(e.Signal)
+			}
+			continue
 		}
 		released := false
 		s.witnessed(ctx, e)
@@ -144,8 +166,13 @@ func (s *sitting) play(ctx context.Context) error {
 		}
 		open := s.turns.next(e)
 		s.phaseEnd.Store(int64(s.turns.phaseEnd.Sub(s.s.made)))
-		if open != nil {
-			if err := s.answer(ctx, open.Number, open.Prompt, e.At); err != nil {
+		if s.lane.bot != nil {
+			s.keepView(e)
+		}
+		if s.actor != nil {
+			s.actor.follow(e)
+		} else if open != nil {
+			if err := s.answer(ctx, open, e.At); err != nil {
 				return err
 			}
 		}
@@ -169,76 +196,120 @@ func (s *sitting) opened(o *wirepb.Opened) {
 	}
 }
 
-// answer waits for a think time, then answers a prompt. It aims to send the move within half of the prompt's time limit,
-// counted from asked, when the prompt was issued.
-func (s *sitting) answer(ctx context.Context, number uint64, p *wirepb.Prompt, asked time.Time) error {
+// keepView follows the view of a JSON game, whose events are whole views.
+func (s *sitting) keepView(e client.Event) {
+	if e.View != nil {
+		s.view = e.View.Game
+	} else if view := e.Event.GetGame(); view != nil {
+		s.view = view
+	}
+}
+
+// turn is the course of one prompt.
+type turn struct {
+	number  uint64
+	asked   time.Time // when the prompt was issued
+	began   time.Time // when the player read it
+	thought time.Time // when the player wanted to move
+	latest  time.Time // deadline for sending the move; zero = none
+	due     time.Time // in an open loop, when the move is scheduled
+	paced   bool      // the time from began to thought was asked for
+}
+
+// beginTurn returns a prompt's turn, and its remaining limit for player.think. The player aims to move within half of the whole limit.
+func (s *sitting) beginTurn(open *wirepb.OpenPrompt, asked time.Time) (t turn, limit time.Duration) {
 	if s.seating.since.Load() != nil { // a prompt proves that the player is seated, so the wait for a table is over
 		s.seating.end()
 	}
+	t = turn{number: open.Number, asked: asked, began: time.Now(), paced: s.s.cfg.Pace > 0}
+	if limit = s.turns.limit(open.Prompt, t.began); limit > 0 {
+		t.latest = asked.Add(limit / 2)
+		limit = max(1, limit-2*time.Since(asked))
+	}
+	return t, limit
+}
+
+// answer waits for a think time, then answers a prompt.
+func (s *sitting) answer(ctx context.Context, open *wirepb.OpenPrompt, asked time.Time) error {
+	t, limit := s.beginTurn(open, asked)
 	if s.seat.AutoPlay || s.ending == resigned {
 		return nil
 	}
-	began := time.Now()
-	limit := s.turns.limit(p, began)
-	var latest time.Time // deadline for sending the move; zero = none
-	if limit > 0 {
-		latest = asked.Add(limit / 2)
-		limit = max(1, limit-2*time.Since(asked))
-	}
-	due := s.think(ctx, limit)
+	t.due = s.think(ctx, limit)
 	if ctx.Err() != nil {
 		s.thinking = true
 		return ctx.Err() // an abandoned move would make the client attach again
 	}
-	if s.seat.shed.Load() {
+	if s.shed() {
 		return nil
 	}
-	thought := time.Since(s.s.made)
-	move, err := s.decide(p.Game)
+	t.thought = time.Now()
+	move, err := s.decide(ctx, open.Prompt.GetGame())
 	if err != nil {
 		return err
 	}
-	if move == nil && p.Optional {
+	if move == nil && (open.Prompt.GetOptional() || s.shed()) {
 		return nil
 	}
-	if move == nil {
-		s.seat.AutoPlay = true
-		s.lane.autoPlayed.Store(true)
-		if _, err = s.table.AutoPlay(ctx, true); game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_OK {
+	if move != nil {
+		refusal, err := s.send(ctx, t, move)
+		ofBot := refusal != nil && s.lane.bot != nil && listedMove(s.rand, open.Prompt.GetGame()) == nil
+		if !ofBot || open.Prompt.GetOptional() {
 			return err
 		}
-		return nil // auto-play was refused, which the meter counts; the seat's prompts will time out
 	}
-	sent := audit.Move{Prompt: number, Hash: audit.HashMove(move), Sent: time.Since(s.s.made)}
+	return s.autoPlay(ctx)
+}
+
+// autoPlay leaves the seat to the cluster, because the player has no move that the rules accept.
+func (s *sitting) autoPlay(ctx context.Context) error {
+	s.seat.AutoPlay = true
+	s.lane.autoPlayed.Store(true)
+	if _, err := s.table.AutoPlay(ctx, true); game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_OK {
+		return err
+	}
+	return nil // auto-play was refused, which the meter counts; the seat's prompts will time out
+}
+
+// send makes a move and records it. After a refusal, which the meter counts, the prompt is still open. An error ends the sitting.
+func (s *sitting) send(ctx context.Context, t turn, move []byte) (refusal, err error) {
+	sent := audit.Move{Prompt: t.number, Hash: audit.HashMove(move), Sent: time.Since(s.s.made)}
 	s.movedAt.Store(int64(sent.Sent))
 	s.moving.Store(uint64(s.table.ID()))
-	sent.Number, err = s.table.Move(ctx, number, move)
+	sent.Number, err = s.table.Move(ctx, t.number, move)
 	sent.Answered = time.Since(s.s.made)
 	s.moving.Store(0)
 	if !s.s.over() {
-		s.s.effort.add(sent.Sent-thought, sent.Answered-began.Sub(s.s.made))
+		s.s.effort.moved(t, s.s.made.Add(sent.Sent), s.s.made.Add(sent.Answered))
 	}
 	refused := game.CodeOf(err, wirepb.Code_OK) != wirepb.Code_OK
 	if err != nil && !refused {
 		s.s.meter.abandoned(s.index, sent.Answered-sent.Sent)
 	}
-	if !refused && !due.IsZero() {
-		s.s.meter.made(time.Since(due))
+	if !refused && !t.due.IsZero() {
+		s.s.meter.made(time.Since(t.due))
 	}
 	sent.Gone = game.CodeOf(err, wirepb.Code_OK) == wirepb.Code_PROMPT_GONE
 	s.seat.Moves = append(s.seat.Moves, sent)
 	switch game.CodeOf(err, wirepb.Code_OK) {
 	case wirepb.Code_PROMPT_GONE:
-		if !latest.IsZero() && s.s.made.Add(sent.Sent).After(latest) {
-			s.watch.missed(latest, time.Now())
+		if !t.latest.IsZero() && s.s.made.Add(sent.Sent).After(t.latest) {
+			s.watch.missed(t.latest, time.Now())
 		}
+		return nil, nil
 	case wirepb.Code_OK, wirepb.Code_TABLE_GONE, wirepb.Code_NOT_SEATED, wirepb.Code_SUPERSEDED:
-		return err
+		return nil, err
 	}
-	return nil // the meter has counted the refusal, and the round continues
+	return err, nil
 }
 
-func (s *sitting) decide(prompt []byte) ([]byte, error) {
+func (s *sitting) decide(ctx context.Context, prompt []byte) ([]byte, error) {
+	if s.lane.bot != nil {
+		if move := listedMove(s.rand, prompt); move != nil {
+			return move, nil
+		}
+		return s.askBot(ctx), nil
+	}
 	if !s.seat.mahjong {
 		return decide(s.opening, s.rand, s.table.View(), prompt)
 	}

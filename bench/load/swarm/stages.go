@@ -22,9 +22,13 @@ func (s *Swarm) await(ctx context.Context) (results []report.Stage) {
 		s.pause(ctx, length)
 		return nil
 	}
-	from, began := 0, s.steadySince
+	from, began, planned := 0, s.steadySince, plannedStages(s.cfg.Stages)
 	for i, stage := range s.cfg.Stages {
+		forgetLine := s.turnout.excusing()
 		whole := s.ramp(ctx, from, stage, began)
+		if report.IsRamp(planned, i) {
+			forgetLine()
+		}
 		figures, samples := s.measure()
 		path := fmt.Sprintf("stages.%d.", i)
 		s.meter.keep(path+"move_latency_ms", &samples.took)
@@ -37,6 +41,16 @@ func (s *Swarm) await(ctx context.Context) (results []report.Stage) {
 		from, began = stage.Players, began.Add(stage.Length)
 	}
 	return results
+}
+
+// plannedStages returns stages as their results will describe them.
+func plannedStages(stages []Stage) (all []report.Stage) {
+	from := 0
+	for _, stage := range stages {
+		all = append(all, report.Stage{From: from, To: stage.Players, Interval: report.Interval{DurationS: stage.Length.Seconds()}})
+		from = stage.Players
+	}
+	return all
 }
 
 // ramp changes the number of players linearly during a stage, and reports whether it has reached the stage's end.

@@ -1,9 +1,11 @@
 package swarm
 
 import (
+	"fmt"
 	"strings"
 	"time"
 
+	"teahouse/bench/audit"
 	"teahouse/bench/harness/outage"
 	"teahouse/bench/report"
 )
@@ -21,6 +23,7 @@ func (s *Swarm) summary(phases *report.Phases) report.Summary {
 		sum.Disconnects, sum.Resumes = -sum.Drops.Count, -sum.Drops.Resumed
 	}
 	s.meter.into(&sum)
+	s.signals.into(&sum)
 	sum.LongestOutageMS = sum.Outages.LongestMS
 	for _, p := range s.players {
 		if !p.absent.Load() {
@@ -47,7 +50,8 @@ func (s *Swarm) judge(sum *report.Summary) {
 	r := s.book.result
 	sum.Audit, sum.NotAudited = r.Audit, append(s.notAudited(r), s.book.spared.notAudited()...)
 	sum.HandsFinished, sum.HandsUnfinished, sum.RoundsVoided = r.HandsFinished, r.HandsUnfinished+s.book.spared.hands, r.RoundsVoided
-	sum.HandsShared = r.HandsShared
+	sum.HandsShared, sum.Records, sum.PromptsPassed = r.HandsShared, r.Records, r.Passed
+	judgeSignals(sum, r)
 	db, hasDatabase := s.book.ledger.(*ledger)
 	if hasDatabase {
 		sum.Cluster = db.cluster
@@ -67,6 +71,23 @@ func (s *Swarm) judge(sum *report.Summary) {
 	sum.PromptsAutoPlayed = r.AutoPlayed
 	for _, note := range r.Notes {
 		s.cfg.Logger.Warn("audit", "found", note)
+	}
+}
+
+// judgeSignals says which of the received signals the audit could not check.
+func judgeSignals(sum *report.Summary, r audit.Result) {
+	sum.Audit.Signals = sum.Signals.Any()
+	if r.SignalsUnknown > 0 {
+		sum.NotAudited = append(sum.NotAudited, fmt.Sprintf("duplicates and order of %d received signals whose senders were not in this swarm, or had left", r.SignalsUnknown))
+	}
+	if n := r.SignalsReceived - r.SignalsConfirmed; n > 0 {
+		sum.NotAudited = append(sum.NotAudited, fmt.Sprintf("the audience of %d of %d received signals (needs a replay of their hand, and values that differ)", n, r.SignalsReceived))
+	}
+	if r.SignalsUnknown == r.SignalsReceived && sum.Audit.Signals {
+		sum.Audit.Skipped |= report.CheckSignalOrder
+	}
+	if r.SignalsConfirmed == 0 && sum.Audit.Signals {
+		sum.Audit.Skipped |= report.CheckAudience
 	}
 }
 

@@ -66,6 +66,11 @@ type Swarm struct {
 	effort      effortMeter
 	pacer       pacer
 	warnBacklog sync.Once
+	warnRefused sync.Once
+	signals     signalMeter
+	logs        signalLogs
+	script      playerScript                // nil = no player script plays; set before the first login
+	failure     atomic.Pointer[ScriptError] // nil = no script has failed
 	book        *book
 	cpu         *cpuMeter
 	hearing     hearing
@@ -118,6 +123,9 @@ func New(cfg Config) (*Swarm, error) {
 // Playing is closed when all players are logged in and steady play begins.
 func (s *Swarm) Playing() <-chan struct{} { return s.playing }
 
+// Ending is closed when steady play ends.
+func (s *Swarm) Ending() <-chan struct{} { return s.ended }
+
 // Stop ends steady play early. The open rounds are finished, and Run returns
 // the summary and the audit.
 func (s *Swarm) Stop() { s.endOnce.Do(func() { close(s.ended) }) }
@@ -140,6 +148,11 @@ func (s *Swarm) Run(ctx context.Context) (sum report.Summary, err error) {
 		}
 	}
 	if err := s.target.Unanswered(ctx); err != nil {
+		return sum, err
+	}
+	stopScript, err := s.startScript(ctx)
+	defer stopScript()
+	if err != nil {
 		return sum, err
 	}
 	records, done, err := s.records(ctx)
@@ -190,6 +203,9 @@ func (s *Swarm) Run(ctx context.Context) (sum report.Summary, err error) {
 	s.book.finish()
 	auditing.Wait()
 	s.judge(&sum)
+	if failure := s.failure.Load(); failure != nil {
+		return sum, failure
+	}
 	if ctx.Err() == nil && s.book.err != nil {
 		return sum, fmt.Errorf("%d tables could not be audited: %w", s.book.skipped, s.book.err)
 	}
@@ -201,9 +217,17 @@ func (s *Swarm) prepare(ctx context.Context, first *player) (release func(), err
 	if err := s.offered(ctx, first.client); err != nil {
 		return func() {}, err
 	}
-	stopGame, err := s.findGames(ctx)
+	stopRules, err := s.findGames(ctx)
 	if err != nil {
 		return func() {}, err
+	}
+	stopBots, err := s.startBots(ctx)
+	stopGame := func() {
+		stopBots()
+		stopRules()
+	}
+	if err != nil {
+		return stopGame, err
 	}
 	stopProbe := func() {}
 	if s.cfg.Dial == nil { // a simulation (Dial is set) runs on fake time, in which lag cannot be measured
@@ -236,6 +260,8 @@ func (s *Swarm) play(ctx, graced context.Context, phases *report.Phases) (loginE
 	s.stages = s.await(ctx)
 	stopDropping()
 	s.meter.freeze()
+	s.signals.freeze()
+	s.effort.steady.sampleScript(s.script)
 	ended := time.Now()
 	s.turnout.end(s.line(ended))
 	if s.rate != nil {
@@ -272,6 +298,8 @@ func (s *Swarm) play(ctx, graced context.Context, phases *report.Phases) (loginE
 // beginSteady starts the clock. It returns that time, and how to read the outages of steady play at its end.
 func (s *Swarm) beginSteady(ctx context.Context, rampUp *report.RampUp) (time.Time, reading) {
 	defer close(s.playing)
+	s.signals.beginSteady()
+	s.effort.steady.sampleScript(s.script)
 	if s.cfg.ArrivalRate > 0 {
 		s.terms = s.target.Terms(ctx)
 		s.steadySince = time.Now()
@@ -293,11 +321,18 @@ func (s *Swarm) beginSteady(ctx context.Context, rampUp *report.RampUp) (time.Ti
 	return s.steadySince, (*outage.Keeper).Ever
 }
 
-// Busy returns the number of unanswered moves for which match is true. gateway is the
+// signalling is for how long after a signal its sender counts as busy.
+const signalling = 100 * time.Millisecond
+
+// Busy returns the number of players who await a move's reply or have just sent a signal, and for whom match is true. gateway is the
 // gateway that the player is connected to.
 func (s *Swarm) Busy(match func(table game.TableID, gateway string) bool) (n int) {
 	for _, p := range s.players {
-		if table := game.TableID(p.moving.Load()); table != 0 && match(table, p.gatewayName()) {
+		table := game.TableID(p.moving.Load())
+		if at, seat := time.Duration(p.signalledAt.Load()), p.seat.Load(); at != 0 && seat != nil && time.Since(s.made)-at < signalling {
+			table = seat.id()
+		}
+		if table != 0 && match(table, p.gatewayName()) {
 			n++
 		}
 	}
@@ -306,6 +341,9 @@ func (s *Swarm) Busy(match func(table game.TableID, gateway string) bool) (n int
 
 // Moves returns the number of acknowledged moves so far.
 func (s *Swarm) Moves() int { return s.meter.acked() }
+
+// Actions returns the number of acknowledged moves and received signals so far.
+func (s *Swarm) Actions() int { return s.meter.acked() + s.signals.received() }
 
 // LongestGap is the longest time so far from a move's first attempt to its answer.
 func (s *Swarm) LongestGap() time.Duration { return time.Duration(s.meter.gap.Load()) }

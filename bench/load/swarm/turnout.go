@@ -1,6 +1,7 @@
 package swarm
 
 import (
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -41,6 +42,18 @@ func (m *turnoutMeter) endInterval() float64 {
 	line := mean(m.interval)
 	m.interval = nil
 	return line
+}
+
+// excusing returns a function that forgets the line from now until it is called.
+func (m *turnoutMeter) excusing() (forget func()) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	recent, worst := slices.Clone(m.recent), m.worst
+	return func() {
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		m.recent, m.worst = recent, worst
+	}
 }
 
 // end takes the last sample, at the end of steady play.

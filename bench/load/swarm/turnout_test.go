@@ -34,7 +34,7 @@ func TestTimeToBeSeated(t *testing.T) {
 		"a slow coordinator":   {after(8200*time.Millisecond, &wirepb.Progress{People: 8, Seats: 8}), 8.2, 6.5 / 30, "waiting in line"},
 		"never":                {queued, 60, 1, "1 were never seated"},
 	} {
-		sum := playAgainst(t, methods{"queue.join": c.join, "queue.cancel": refuse(wirepb.Code_OK), "table.attach": line.prompt}, 0)
+		sum := playAgainst(t, methods{"queue.join": c.join, "queue.cancel": refuse(wirepb.Code_OK), "table.attach": line.prompt, "table.move": refuse(wirepb.Code_OK)}, 0)
 		if !near(sum.Turnout.SeatedMS.Max, c.seconds) || math.Abs(sum.Turnout.InLine-c.line) > 0.02 {
 			t.Errorf("%s: %#v", name, sum.Turnout)
 		}
@@ -81,7 +81,7 @@ func TestGeneratorIsJudgedByItsWorstStage(t *testing.T) {
 	for lag, short := range map[float64]bool{1: false, 10: true} {
 		sum := report.Summary{Phases: &report.Phases{Steady: report.Phase{MoveLatencyMS: took}}}
 		sum.Stages = []report.Stage{{Interval: report.Interval{MoveLatencyMS: took, LagMS: report.Millis{P50: lag}}}}
-		new(Swarm).judgeGenerator(&sum)
+		(&Swarm{cpu: new(cpuMeter)}).judgeGenerator(&sum)
 		if sum.GeneratorShort != short {
 			t.Errorf("a lag of %v ms gives a share of %.2f", lag, sum.GeneratorShare)
 		}
@@ -92,7 +92,7 @@ func TestLagLowersTheLoadOnlyBesideAShortThinkTime(t *testing.T) {
 	lagging := report.Phase{MoveLatencyMS: report.Millis{P50: 12, P90: 22, P99: 35}, LagMS: report.Millis{P50: 10, P90: 17, P99: 19}}
 	for pace, kept := range map[time.Duration]bool{0: false, 100 * time.Millisecond: false, time.Second: true} {
 		sum := report.Summary{Phases: &report.Phases{Steady: lagging}}
-		s := &Swarm{cfg: Config{Pace: pace}}
+		s := &Swarm{cfg: Config{Pace: pace}, cpu: new(cpuMeter)}
 		s.judgeGenerator(&sum)
 		if !sum.GeneratorShort || sum.LoadKept != kept {
 			t.Errorf("pace %v: short %v, load kept %v", pace, sum.GeneratorShort, sum.LoadKept)
@@ -101,8 +101,8 @@ func TestLagLowersTheLoadOnlyBesideAShortThinkTime(t *testing.T) {
 }
 
 func TestSlowChoiceOfMovesIsTheGeneratorsShare(t *testing.T) {
-	s, sum := new(Swarm), report.Summary{Phases: new(report.Phases)}
-	s.effort.add(9*time.Millisecond, 10*time.Millisecond)
+	s, sum, now := &Swarm{cpu: new(cpuMeter)}, report.Summary{Phases: new(report.Phases)}, time.Now()
+	s.effort.moved(turn{began: now, thought: now}, now.Add(9*time.Millisecond), now.Add(10*time.Millisecond))
 	s.judgeGenerator(&sum)
 	if !sum.GeneratorShort || sum.LoadKept || sum.GeneratorShare != 0.9 {
 		t.Errorf("a share of %v", sum.GeneratorShare)

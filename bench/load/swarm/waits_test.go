@@ -13,6 +13,7 @@ import (
 
 	"teahouse/bench/harness/outage"
 	"teahouse/bench/report"
+	"teahouse/pkg/game"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -53,6 +54,16 @@ func (l line) prompt(c *wirepb.Call) {
 // methods are the answers of a scripted gateway. It ignores other calls.
 type methods map[string]func(line, *wirepb.Call)
 
+// signalMethod is the key in methods that gets signals, each as the payload of a call.
+const signalMethod = "signal"
+
+func decoded[M proto.Message](c *wirepb.Call, m M) M {
+	proto.Unmarshal(c.Payload, m)
+	return m
+}
+
+func anywhere(game.TableID, string) bool { return true }
+
 func (m methods) serve(conn net.Conn) {
 	l := line{conn, make(chan *wirepb.Envelope, 100)}
 	defer close(l.out)
@@ -70,10 +81,12 @@ func (m methods) serve(conn net.Conn) {
 		e, _ := wire.ParseEnvelope(body)
 		switch call := e.GetCall(); {
 		case e.GetHello() != nil:
-			welcome := &wirepb.Welcome{Version: wire.Version, HeartbeatMs: 5000, IdleMs: 60_000, MaxFrame: 1 << 16}
+			welcome := &wirepb.Welcome{Version: wire.Version, HeartbeatMs: 5000, IdleMs: 60_000, MaxFrame: 1 << 16, MaxSignal: new(uint32(20))}
 			l.out <- &wirepb.Envelope{Body: &wirepb.Envelope_Welcome{Welcome: welcome}}
 		case e.GetPing() != nil:
 			l.out <- &wirepb.Envelope{Body: &wirepb.Envelope_Pong{Pong: &wirepb.Pong{Nonce: e.GetPing().Nonce, TimeMs: uint64(time.Now().UnixMilli())}}}
+		case e.GetSignal() != nil:
+			m[signalMethod](l, &wirepb.Call{Payload: payloadOf(e.GetSignal())})
 		case m[call.GetMethod()] != nil:
 			m[call.Method](l, call)
 		case call.GetMethod() == "auth.guest":

@@ -20,6 +20,8 @@ func Swarm(s report.Summary) Page {
 		p.Verdict = s.Audit.String()
 	case s.Error != "":
 		p.Verdict = "Incomplete: " + s.Error
+	case s.Incomplete() != nil:
+		p.Held, p.Verdict = false, "Incomplete: "+s.Incomplete().Error()
 	case s.HandsFinished == 0:
 		p.Verdict = "No hand was finished"
 	case len(s.NotAudited) > 0:
@@ -41,6 +43,9 @@ func Swarm(s report.Summary) Page {
 	}
 	if len(s.Stages) > 0 {
 		p.Title = "Up to " + p.Title
+	}
+	if s.Signals.Any() {
+		p.Tables = append(p.Tables, Table{Title: "Signals", Rows: s.Signals.Rows()})
 	}
 	for _, table := range s.Breakdowns() {
 		p.Tables = append(p.Tables, Table(table))

@@ -1,6 +1,7 @@
 """Teahouse game rules in Python 3.10 or later. Copy this file next to your script.
 
 Subclass Game, call serve(YourGame()), and start a node with --game "python3 yours.py".
+For the players of a load test, call play.
 This file implements the worker protocol with the standard library only.
 """
 
@@ -12,15 +13,17 @@ import math
 import os
 import re
 import sys
+import threading
+import time
 import traceback
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Collection, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass, field
 from functools import cached_property
 from random import Random
 from types import CodeType
-from typing import Any, Generic, Literal, TypeVar, cast
+from typing import Any, BinaryIO, Generic, Literal, TextIO, TypeVar, cast
 
 
 class _Spectator:
@@ -392,9 +395,18 @@ def serve(game: Game[S, M], *, api: Literal[1, 2, 3] = 2) -> None:
         raise ValueError(f"this version of teahouse_worker supports api 1 to 3, not {api!r}")
     found = _find_functions(type(game))
     first = _description(game, found)
+    usage = f'a Teahouse game. Start it with: teahouse-local --game "python3 {sys.argv[0]}"'
+    with _pipes(usage) as (requests, replies):
+        print(first, file=replies, flush=True)
+        for line in requests:
+            print(_answer(game, found, line), file=replies, flush=True)
+
+
+@contextmanager
+def _pipes(usage: str) -> Iterator[tuple[BinaryIO, TextIO]]:
+    """Open the requests and the replies, or exit if a person has started the script."""
     if not os.environ.get("TEAHOUSE_WORKER"):
-        command = f'teahouse-local --game "python3 {sys.argv[0]}"'
-        print(f"This script is a Teahouse game. Start it with: {command}", file=sys.stderr)
+        print(f"This script is {usage}", file=sys.stderr)
         sys.exit(2)
     for stream in sys.stdout, sys.stderr:
         # On a pipe, Python would buffer prints and lose them when the worker is killed.
@@ -407,9 +419,112 @@ def serve(game: Game[S, M], *, api: Literal[1, 2, 3] = 2) -> None:
         # UTF-8 cannot hold an unpaired surrogate. backslashreplace writes its JSON escape.
         open(_REPLIES, "w", encoding="utf-8", errors="backslashreplace") as replies,
     ):
-        print(first, file=replies, flush=True)
+        yield requests, replies
+
+
+@dataclass(frozen=True)
+class OpenPrompt:
+    """Asks a simulated player for a move."""
+
+    moves: Sequence[Any]  # those that the rules list
+    optional: bool
+
+
+@dataclass(frozen=True)
+class Signal:
+    """A signal that a simulated player has received."""
+
+    seat: int
+    value: Any
+    cleared: bool  # the seat has cleared its kept signals
+
+
+@dataclass
+class SimulatedPlayer:
+    """A player of a load test; see play."""
+
+    id: int  # numbers the swarm's players from 0
+    random: Random
+    game: str = ""
+    table: str = ""
+    hand: int = 0  # from 1
+    seat: int = 0
+    view: Any = None
+    prompt: OpenPrompt | None = None  # None unless the player may move now
+    signals: Sequence[Signal] = ()  # the latest 256 since the previous call
+    memory: dict[str, Any] = field(default_factory=dict)  # lasts for the whole run
+
+
+@dataclass(frozen=True, kw_only=True)
+class Action:
+    """What a simulated player does."""
+
+    move: Any = None  # it needs a prompt
+    signals: Sequence[Any] = ()
+    keep: bool = False  # the signals are kept ones
+    clear: bool = False  # clear the earlier kept signals first
+    chat: str = ""
+    # Asks for another call after so many milliseconds, and at least 10. It replaces the last one.
+    wake_ms: float = 0
+
+
+def play(decide: Callable[[SimulatedPlayer], Action | None]) -> None:
+    """Make this script the players of bench swarm --player.
+
+    decide is called for a player when its view has changed, when it has thought about a prompt
+    for the swarm's pace, and after Action.wake_ms.
+    """
+    command = f'teahouse-bench swarm --player "python3 {sys.argv[0]}"'
+    players: dict[int, SimulatedPlayer] = {}
+    busy, writing, main = threading.Event(), threading.Lock(), threading.get_ident()
+
+    def watch() -> None:
+        """Tell bench where decide is, after four looks in a row that have found it busy."""
+        looks = 0
+        while True:
+            time.sleep(0.2)
+            with writing:
+                looks = looks + 1 if busy.is_set() else 0
+                if looks and looks % 4 == 0:
+                    stack = traceback.format_stack(sys._current_frames()[main], limit=10)
+                    print(_dumps({"stack": "".join(stack)}), file=replies, flush=True)
+
+    with _pipes(f"a Teahouse player script. Start it with: {command}") as (requests, replies):
+        threading.Thread(target=watch, daemon=True).start()
+        print('{"player":1}', file=replies, flush=True)
         for line in requests:
-            print(_answer(game, found, line), file=replies, flush=True)
+            busy.set()
+            try:
+                actions = [_act(decide(_updated(players, call))) for call in json.loads(line)]
+                reply = f'{{"actions":[{",".join(actions)}]}}'
+            except Exception:  # noqa: BLE001 - bench reports it and ends the run
+                reply = _dumps({"error": traceback.format_exc()})
+            with writing:
+                busy.clear()
+                print(reply, file=replies, flush=True)
+
+
+def _updated(players: dict[int, SimulatedPlayer], call: dict[str, Any]) -> SimulatedPlayer:
+    """Return the player of a call, with all that has changed."""
+    if "seed" in call:
+        players[call["id"]] = SimulatedPlayer(call["id"], Random(call["seed"]))
+    player = players[call["id"]]
+    vars(player).update(call.get("place", {}))
+    player.view = call.get("view", player.view)
+    player.prompt = OpenPrompt(**call["prompt"]) if "prompt" in call else None
+    player.signals = [Signal(**signal) for signal in call.get("signals", ())]
+    return player
+
+
+def _act(action: object) -> str:
+    """Check and encode what a player script has returned."""
+    if action is None:
+        return "null"
+    if not isinstance(action, Action):
+        raise TypeError(f"the function must return None or an Action, not {action!r}")
+    members = vars(action).copy()
+    members["wakeMs"] = members.pop("wake_ms")
+    return _dumps(members)
 
 
 def _plain(value: object) -> int:

@@ -52,17 +52,17 @@ refused() {
 # start_swarm FLAGS... returns once players are at tables. The variable target has the flags that name the cluster.
 start_swarm() {
   : >"$log/swarm.log"
-  "$input/bin/bench" swarm "${target[@]}" --players 8 --pace 400ms --duration 1h --hurry --grace 10m "$@" >"$log/swarm.txt" 2>>"$log/swarm.log" &
+  "$input/bin/bench" swarm "${target[@]}" --players 8 --pace 400ms --duration 0 --hurry --grace 10m "$@" >"$log/swarm.txt" 2>>"$log/swarm.log" &
   swarm=$!
   await swarm_has_begun
 }
 
-swarm_has_begun() { grep -qE 'left +[0-9]+ players +[1-9][0-9]* tables' "$log/swarm.log" || ! kill -0 "$swarm"; }
+swarm_has_begun() { grep -qE 'playing +[0-9]+ players +[1-9][0-9]* tables' "$log/swarm.log" || ! kill -0 "$swarm"; }
 
-# audit has the swarm finish its open hands, and checks its verdict. An interrupted swarm without a finding exits with 130.
+# audit has the swarm finish its open hands, and checks its verdict.
 audit() {
   kill -TERM "$swarm" || true
-  { wait "$swarm" || (($? == 130)); } && grep -qE '^audit +clean$' "$log/swarm.txt" || fail "the swarm: $(tail -n 5 "$log/swarm.log"; cat "$log/swarm.txt")"
+  wait "$swarm" && grep -qE '^audit +clean$' "$log/swarm.txt" || fail "the swarm: $(tail -n 5 "$log/swarm.log"; cat "$log/swarm.txt")"
   echo "     $scenario: audit clean; $(grep -m1 '^longest wait' "$log/swarm.txt" | tr -s ' ')" >&3
 }
 

@@ -610,7 +610,7 @@ export function notJSON(value: unknown, depth = 0): string {
 }
 
 /** SHA-256 in counter mode, so that a player's own cards reveal nothing about the rest of a shuffle. */
-function seeded(seed: string): Random {
+export function seeded(seed: string): Random {
   let block: Buffer;
   let drawn = 0;
   function float(): number {

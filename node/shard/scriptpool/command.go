@@ -13,6 +13,7 @@ import (
 type Command struct {
 	Env  []string // leading NAME=value words
 	Args []string // the program and its arguments
+	Dir  string   // the working directory; "" = this process's
 }
 
 var assignment = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*=`)

@@ -5,7 +5,7 @@
 //	g, err := script.New(pool)
 //
 // A worker that exits, hangs, uses too much memory or breaks the protocol is replaced. Workers are the operator's trusted
-// code: this is not a sandbox. Only node/host and the script test runner import the package.
+// code: this is not a sandbox. Only node/host, the script test runner and bench import the package.
 package scriptpool
 
 import (

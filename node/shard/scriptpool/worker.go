@@ -79,6 +79,7 @@ func spawn(c Command, env []string, log *slog.Logger, dropped *atomic.Uint64) (_
 	}
 	cmd := exec.Command(c.Args[0], c.Args[1:]...)
 	cmd.Env, cmd.Stdout, cmd.Stderr, cmd.ExtraFiles = env, write[2], write[2], []*os.File{read[0], write[1]}
+	cmd.Dir = c.Dir
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	if err := cmd.Start(); err != nil {
 		if filepath.Ext(c.Args[0]) != "" {

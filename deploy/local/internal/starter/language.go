@@ -9,6 +9,7 @@ import (
 type language struct {
 	Name, Title string
 	Main, Rules string // paths of the project's entry point and rules file
+	Player      string // path of the player script for load tests
 	Interpreter string // runs Main; empty for Go
 	Test        string // the command that runs the project's test
 
@@ -33,20 +34,20 @@ var (
 	}
 
 	golang = language{
-		Name: "go", Title: "Go", Main: "main.go", Rules: "rules/rules.go", Test: "go test ./...",
+		Name: "go", Title: "Go", Main: "main.go", Rules: "rules/rules.go", Player: "player", Test: "go test ./...",
 		templates: []string{"go"},
 		installer: installer{command: []string{"go", "mod", "tidy"}, manifest: "go.mod", writes: []string{"go.sum"}, done: "go.sum"},
 	}
 	typescript = language{
-		Name: "typescript", Title: "TypeScript", Main: "main.js", Rules: "rules.ts", Interpreter: "node", Test: "npm test",
+		Name: "typescript", Title: "TypeScript", Main: "main.js", Rules: "rules.ts", Player: "player.ts", Interpreter: "node", Test: "npm test",
 		templates: []string{"node", "typescript"}, installer: npm,
 	}
 	javascript = language{
-		Name: "javascript", Title: "JavaScript", Main: "main.js", Rules: "rules.js", Interpreter: "node", Test: "npm test",
+		Name: "javascript", Title: "JavaScript", Main: "main.js", Rules: "rules.js", Player: "player.js", Interpreter: "node", Test: "npm test",
 		templates: []string{"node", "javascript"}, installer: npm,
 	}
 	python = language{
-		Name: "python", Title: "Python", Main: "main.py", Rules: "rules.py", Interpreter: "python3", Test: "python3 -m unittest",
+		Name: "python", Title: "Python", Main: "main.py", Rules: "rules.py", Player: "player.py", Interpreter: "python3", Test: "python3 -m unittest",
 		templates: []string{"python"},
 	}
 )

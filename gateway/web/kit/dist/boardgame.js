@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 import { inspect } from "node:util";
-import { a as notJSON, i as asBot, r as Reject, t as serve } from "./worker-BznNCEx2.js";
+import { a as asBot, i as Reject, o as notJSON, t as serve } from "./worker-BmDOpN9n.js";
 /** `require` is needed because Node.js cannot import boardgame.io's subpaths, which are directories. */
 function loadEngine(require, name = "boardgame.io") {
 	const { version } = require(`${name}/package.json`);

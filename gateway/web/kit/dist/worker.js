@@ -1,1 +1,1 @@
-export { n as PUBLIC, r as Reject, t as serve } from "./worker-BznNCEx2.js";
+export { r as PUBLIC, i as Reject, n as play, t as serve } from "./worker-BmDOpN9n.js";

@@ -283,4 +283,6 @@ export declare function description<S extends object, M, V extends object, O ext
 export declare function answer<S extends object, M, V extends object, O extends Options>(game: Game<S, M, V, O>, line: string, found?: Functions): Promise<string>;
 /** Returns the path and kind of the first part of value that JSON would change, or "". */
 export declare function notJSON(value: unknown, depth?: number): string;
+/** SHA-256 in counter mode, so that a player's own cards reveal nothing about the rest of a shuffle. */
+export declare function seeded(seed: string): Random;
 export {};

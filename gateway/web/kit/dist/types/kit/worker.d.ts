@@ -1,4 +1,6 @@
 import { type Game, type Options, type Untyped } from "./rules.js";
+export { play } from "./player.js";
+export type { Action, SimulatedPlayer } from "./player.js";
 export { PUBLIC, Reject } from "./rules.js";
 export type { Ending, Game, Inventory, InventoryChange, Option, Options, OptionValues, Outcome, Phase, Player, Prompt, Random, Settings, Shape, Table } from "./rules.js";
 /**

@@ -1,6 +1,7 @@
 import { Socket } from "node:net";
 import { createHash } from "node:crypto";
 import { inspect } from "node:util";
+import { Worker } from "node:worker_threads";
 /** Words that authors use in place of ours. */
 var SYNONYMS = [
 	[/players?/, "seats"],
@@ -127,6 +128,36 @@ function findFunctions(game) {
 	if (isRecord(game.inventory) && isRecord(game.inventory.initial)) found.inventory = true;
 	if (found.has.afterHand && (found.has.carry || found.has.roundOver)) throw new TypeError("\"afterHand\" replaces \"carry\" and \"roundOver\", so the game cannot have both");
 	return found;
+}
+var REQUESTS = 3;
+/** Writes the first line, answers each further line in order, and exits the process when the other end closes. flag names the option that starts the worker. */
+function answerLines(flag, first, answer) {
+	let requests, replies;
+	try {
+		requests = new Socket({
+			fd: REQUESTS,
+			readable: true,
+			writable: false
+		});
+		replies = new Socket({
+			fd: 4,
+			readable: false,
+			writable: true
+		});
+	} catch (cause) {
+		throw new Error(`file descriptors 3 and 4 are not pipes; ${flag} must run node directly, because npm and npx close them`, { cause });
+	}
+	replies.on("error", () => process.exit(0));
+	replies.write(`${first}\n`);
+	let partial = "";
+	let previous = Promise.resolve();
+	requests.setEncoding("utf8").on("data", (chunk) => {
+		const lines = chunk.split("\n");
+		lines[0] = partial + lines[0];
+		partial = lines.pop();
+		for (const line of lines) previous = previous.then(async () => replies.write(`${await answer(line)}\n`));
+	});
+	requests.on("close", () => process.exit(0));
 }
 var FROM_THE_END = [...[
 	"at",
@@ -627,7 +658,87 @@ function seeded(seed) {
 		shuffle
 	};
 }
-var [REQUESTS, REPLIES] = [3, 4];
+var WATCHDOG = `
+const { Session } = process.getBuiltinModule("node:inspector");
+const { writeSync } = process.getBuiltinModule("node:fs");
+const { busy, replies } = process.getBuiltinModule("node:worker_threads").workerData;
+const files = new Map();
+let looks = 0;
+let session;
+
+function report({ params }) {
+  const line = ({ functionName, location: at }) => "at " + (functionName || "<anonymous>") + " (" + files.get(at.scriptId) + ":" + (at.lineNumber + 1) + ")";
+  if (Atomics.load(busy, 0)) writeSync(replies, JSON.stringify({ stack: params.callFrames.slice(0, 10).map(line).join("\\n") }) + "\\n");
+  session.disconnect();
+  session = undefined;
+}
+
+setInterval(() => {
+  looks = Atomics.load(busy, 0) ? looks + 1 : 0;
+  if (looks < 4 || session) return;
+  looks = 0;
+  session = new Session();
+  session.connectToMainThread();
+  session.on("Debugger.scriptParsed", ({ params }) => files.set(params.scriptId, params.url));
+  session.once("Debugger.paused", report);
+  session.post("Debugger.enable");
+  session.post("Debugger.pause");
+}, 200);
+`;
+/** Returns answer, watched by a thread that reports its stack while it keeps the process busy. */
+function watchForSlowness(answer) {
+	const busy = new Int32Array(new SharedArrayBuffer(4));
+	new Worker(WATCHDOG, {
+		eval: true,
+		execArgv: [],
+		workerData: {
+			busy,
+			replies: 4
+		}
+	}).on("error", (error) => console.error("stacks of slow calls are not available:", error)).unref();
+	return (line) => {
+		Atomics.store(busy, 0, 1);
+		const reply = answer(line);
+		Atomics.store(busy, 0, 0);
+		return reply;
+	};
+}
+/** Returns the function that answers a request of bench. */
+function answerer(decide) {
+	const players = /* @__PURE__ */ new Map();
+	function act({ id, seed, place, view, prompt, signals = [] }) {
+		if (seed) players.set(id, {
+			id,
+			memory: {},
+			random: seeded(seed)
+		});
+		const action = decide(Object.assign(players.get(id), place, view !== void 0 && { view }, {
+			prompt,
+			signals
+		}));
+		if (action instanceof Promise) throw new TypeError("the function must not be async; to wait, return { wakeMs }");
+		return JSON.stringify(action || null);
+	}
+	return (line) => {
+		try {
+			return `{"actions":[${JSON.parse(line).map(act).join()}]}`;
+		} catch (error) {
+			return JSON.stringify({ error: inspect(error) });
+		}
+	};
+}
+/**
+* Makes this script the players of `bench swarm --player`. decide is called for a player when its view has changed, when it has thought
+* about a prompt for the swarm's pace, and after Action.wakeMs.
+*/
+function play(decide) {
+	if (typeof decide !== "function") throw new TypeError(`play needs a function, not ${inspect(decide)}`);
+	if (!process.env.TEAHOUSE_WORKER) {
+		console.error(`This script is a Teahouse player script. Start it with: teahouse-bench swarm --player "node ${process.argv[1]}"`);
+		process.exit(2);
+	}
+	answerLines("--player", `{"player":1}`, watchForSlowness(answerer(decide)));
+}
 /**
 * Answers the node's requests with the game's functions, and exits the process when the node closes the pipe.
 * Each documented name of the game means its function, whatever api says.
@@ -646,31 +757,6 @@ function serve(typed, settings = {}) {
 		console.error(`This script is a Teahouse game. Start it with: teahouse-local --game "node ${process.argv[1]}"`);
 		process.exit(2);
 	}
-	let requests, replies;
-	try {
-		requests = new Socket({
-			fd: REQUESTS,
-			readable: true,
-			writable: false
-		});
-		replies = new Socket({
-			fd: REPLIES,
-			readable: false,
-			writable: true
-		});
-	} catch (cause) {
-		throw new Error("file descriptors 3 and 4 are not pipes; --game must run node directly, because npm and npx close them", { cause });
-	}
-	replies.on("error", () => process.exit(0));
-	replies.write(`${first}\n`);
-	let partial = "";
-	let previous = Promise.resolve();
-	requests.setEncoding("utf8").on("data", (chunk) => {
-		const lines = chunk.split("\n");
-		lines[0] = partial + lines[0];
-		partial = lines.pop();
-		for (const line of lines) previous = previous.then(async () => replies.write(`${await answer(game, line, found)}\n`));
-	});
-	requests.on("close", () => process.exit(0));
+	answerLines("--game", first, (line) => answer(game, line, found));
 }
-export { notJSON as a, asBot as i, PUBLIC as n, Reject as r, serve as t };
+export { asBot as a, Reject as i, play as n, notJSON as o, PUBLIC as r, serve as t };
