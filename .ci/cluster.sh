@@ -13,9 +13,6 @@ await() {
   done
 }
 
-# stopped_clean PID waits for a swarm that got SIGTERM. The status 130 means that it has found nothing wrong until then.
-stopped_clean() { wait "$1" || (($? == 130)); }
-
 # start DIR FLAG... starts a cluster whose files are in DIR, and sets $state to the flag that names it.
 start() {
   home=$1 state=(--state "$1/state.json")

@@ -83,7 +83,7 @@ fi
 kill -TERM "${running[@]}" # they play the open hands to their end, then audit them
 status=0
 for swarm in "${running[@]}"; do
-  stopped_clean "$swarm" || status=$?
+  wait "$swarm" || status=$?
 done
 running=()
 "$bin/bench" report "${results[@]}" --json "$dir/swarm.json" --threshold "$threshold" || status=$?

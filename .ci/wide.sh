@@ -39,7 +39,7 @@ recovered "the rolling restart"
 
 kill -TERM "${running[0]}" # the swarm plays the open hands to their end, then audits them
 status=0
-stopped_clean "${running[0]}" || status=$?
+wait "${running[0]}" || status=$?
 running=()
 "$bin/bench" report "$dir/swarm.json" --threshold disconnects=0
 exit "$status"

@@ -188,3 +188,18 @@ func TestIncompleteRunPassesNoGate(t *testing.T) {
 		}
 	}
 }
+
+func TestSignalsAreOnEveryPage(t *testing.T) {
+	const signals = `"signals": {"sent": 40, "received": 80, "missed": 2}`
+	for _, saved := range []string{`"duration_s": 30, "moves_acked": 0, "audit": {}, `, `"fault": "kill", "tries": [{}], `} {
+		html := filepath.Join(t.TempDir(), "run.html")
+		out, err := runBench("report", writeFile(t, "run.json", "{"+saved+signals+"}"), "--threshold", "signals_lost=5%", "--html", html)
+		page, _ := os.ReadFile(html)
+		if err != nil || !strings.Contains(out, "2 missed by") || !strings.Contains(string(page), "2 missed by") {
+			t.Errorf("{%s}: %v\n%s", saved, err, out)
+		}
+	}
+	if _, err := runBench("swarm", "--threshold", "signal_p99<1s"); err == nil || !strings.Contains(err.Error(), "--player only") {
+		t.Error(err)
+	}
+}

@@ -48,6 +48,9 @@ func TestScriptIsBlamedOnlyIfItIsBusy(t *testing.T) {
 			t.Errorf("%+v", c)
 		}
 	}
+	if text := (Effort{Script: 1, Stack: "\n  at a\x1b\n  at b"}).ScriptLimit(); !strings.Contains(text, "It was at:\n    ") || !strings.HasSuffix(text, "\n    at b") || strings.Contains(text, "\x1b") {
+		t.Errorf("%q", text)
+	}
 	lagging := Interval{Signals: Signals{DelayMS: Millis{P50: 12, P90: 22, P99: 35}}, LagMS: Millis{P50: 10, P90: 17, P99: 19}}
 	if !lagging.Starved() {
 		t.Error("the generator's lag passes as the delay of signals")

@@ -4,6 +4,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"teahouse/bench/report"
 )
 
 // A graceful shutdown blocks no move, so its try counts even if none is in flight at the first sample. That of a killed leader does not.
@@ -22,4 +24,15 @@ func TestInFlightWaitsAfterAGracefulShutdown(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestSignalsOfAllTries(t *testing.T) {
+	try := func(perS, p99 float64) []Try {
+		return []Try{{Signals: report.Signals{Sent: 5, SentPerS: perS, ReceivedPerS: 2 * perS, DelayMS: report.Millis{P99: p99}}}}
+	}
+	r := Result{Tries: try(10, 90), Repeated: try(20, 3)}
+	r.sumSignals()
+	if s := r.Signals; s.Sent != 10 || s.SentPerS != 15 || s.ReceivedPerS != 30 || s.DelayMS.P99 != 90 {
+		t.Errorf("%+v", s)
+	}
 }

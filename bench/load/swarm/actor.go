@@ -131,7 +131,7 @@ func (a *actor) ask(open *wirepb.OpenPrompt, asked time.Time) {
 	var limit time.Duration
 	a.turn, limit = a.beginTurn(open, asked)
 	if open.Prompt.GetOptional() {
-		a.turn.latest, limit = time.Time{}, 0
+		a.turn.latest, a.turn.pace, limit = time.Time{}, a.s.cfg.Pace, 0
 	}
 	if a.s.cfg.Pace == 0 {
 		a.thought()
@@ -154,7 +154,9 @@ func (a *actor) ask(open *wirepb.OpenPrompt, asked time.Time) {
 // thought ends the think time. From now on, it is the script's choice if the prompt times out.
 func (a *actor) thought() {
 	a.ready = true
-	a.want(time.Now())
+	if !a.moving { // else the reply to that move makes the call due
+		a.want(time.Now())
+	}
 	if !a.prompt.Prompt.GetOptional() {
 		a.seat.Passed = append(a.seat.Passed, a.prompt.Number)
 	}
@@ -209,7 +211,10 @@ func (a *actor) call(ctx context.Context, woken bool) {
 		call.Prompt = &scripted.Prompt{Moves: []json.RawMessage{}, Optional: a.prompt.Prompt.GetOptional()}
 		_ = json.Unmarshal(a.prompt.Prompt.GetGame(), call.Prompt) // a prompt of another form lists no moves
 	}
-	t.thought, t.paced = a.due, t.paced || woken
+	t.thought = a.due
+	if woken { // the script has added a wait of its own
+		t.pace = max(t.pace, t.thought.Sub(t.began))
+	}
 	a.next, a.due, a.wakeAt, a.calling = scripted.Call{}, time.Time{}, time.Time{}, true
 	prompted := call.Prompt != nil
 	a.s.script.Submit(call, func(action playerpool.Action) {

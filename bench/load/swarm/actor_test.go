@@ -92,6 +92,20 @@ func (s *stage) took() string {
 	return strings.Join(s.sent, ", ")
 }
 
+// await returns what the player has sent, once that includes a text.
+func (s *stage) await(text string) string {
+	for ; ; time.Sleep(time.Millisecond) {
+		s.mu.Lock()
+		sent := strings.Join(s.sent, ", ")
+		s.mu.Unlock()
+		if strings.Contains(sent, text) {
+			return sent
+		}
+	}
+}
+
+func refuseMove(s *stage, c *wirepb.Call) { s.reply(c, wirepb.Code_NOT_OFFERED, nil) }
+
 // perform seats one player of a JSON game, deals a hand, and runs direct before it stops the swarm.
 func (s *stage) perform(t *testing.T, cfg Config, script *inProcess, direct func()) (sum report.Summary, err error) {
 	attached := make(chan struct{})
@@ -166,6 +180,13 @@ func answers(_ int, c scripted.Call) (a playerpool.Action) {
 		a.Move = []byte("5")
 	}
 	return a
+}
+
+func hesitates(calls int, c scripted.Call) playerpool.Action {
+	if calls%2 == 0 {
+		return playerpool.Action{WakeMS: 20}
+	}
+	return answers(calls, c)
 }
 
 func TestScriptIsToldWhatHasChanged(t *testing.T) {
@@ -248,7 +269,7 @@ func TestSlowScriptIsTheBottleneck(t *testing.T) {
 		s := new(stage)
 		script := &inProcess{takes: 40 * time.Millisecond, decide: func(int, scripted.Call) playerpool.Action { return playerpool.Action{WakeMS: 1} }}
 		s.perform(t, Config{}, script, func() {
-			time.Sleep(time.Second)
+			time.Sleep(2 * time.Second)
 			if i := s.Measure(); i.Effort.Late < 0.7 || !i.Starved() || !strings.HasSuffix(i.Effort.ScriptLimit(), "at draw") {
 				t.Errorf("%+v", i.Effort)
 			}
@@ -261,15 +282,18 @@ func TestSlowRepliesLowerThePace(t *testing.T) {
 		script      *inProcess
 		pace, reply time.Duration
 		slowed      bool
+		limitMS     uint32
 	}{
-		"a script":      {&inProcess{decide: answers}, 50 * time.Millisecond, 150 * time.Millisecond, true},
-		"listed moves":  {nil, 50 * time.Millisecond, 150 * time.Millisecond, true},
-		"a human pace":  {nil, 2 * time.Second, 150 * time.Millisecond, false},
-		"quick replies": {nil, time.Millisecond, 9 * time.Millisecond, false},
-		"no pace":       {&inProcess{decide: answers}, 0, 150 * time.Millisecond, false},
+		"a script":              {&inProcess{decide: answers}, 50 * time.Millisecond, 150 * time.Millisecond, true, 0},
+		"listed moves":          {nil, 50 * time.Millisecond, 150 * time.Millisecond, true, 0},
+		"a human pace":          {nil, 2 * time.Second, 150 * time.Millisecond, false, 60_000},
+		"a short limit":         {nil, time.Second, 500 * time.Millisecond, true, 2000},
+		"quick replies":         {nil, time.Millisecond, 9 * time.Millisecond, false, 0},
+		"no pace":               {&inProcess{decide: answers}, 0, 150 * time.Millisecond, false, 1000},
+		"the script's own pace": {&inProcess{decide: hesitates}, 0, 150 * time.Millisecond, true, 0},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			prompt := &wirepb.Prompt{Game: []byte(`{"moves":[5]}`)}
+			prompt := &wirepb.Prompt{LimitMs: c.limitMS, Game: []byte(`{"moves":[5]}`)}
 			s := &stage{onMove: func(s *stage, call *wirepb.Call) {
 				time.Sleep(c.reply)
 				s.ask(prompt)
@@ -278,6 +302,10 @@ func TestSlowRepliesLowerThePace(t *testing.T) {
 			}}
 			s.perform(t, Config{Pace: c.pace}, c.script, func() {
 				s.ask(prompt)
+				time.Sleep(5 * (c.pace + c.reply))
+				if few := s.Measure(); few.Slowdown != 0 {
+					t.Errorf("%s: %d moves were judged", name, few.MovesAcked)
+				}
 				time.Sleep(40 * (c.pace + c.reply))
 				if i := s.Measure(); (i.Slowdown >= report.MaxSlowdown) != c.slowed || i.MovesAcked < 25 {
 					t.Errorf("%s: a slowdown of %.2f in %d moves", name, i.Slowdown, i.MovesAcked)
@@ -322,7 +350,7 @@ func TestScriptsMistakeEndsTheRun(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			s := new(stage)
 			sum, err := s.perform(t, Config{Hurry: true}, &inProcess{decide: func(int, scripted.Call) playerpool.Action { return action }}, func() { <-s.Ending() })
-			if _, named := errors.AsType[*ScriptError](err); !named || !strings.Contains(sum.Error, want) || !sum.Audit.Clean() || sum.MovesAcked != 0 {
+			if _, named := errors.AsType[*ScriptError](err); !named || !strings.Contains(sum.Error, want) || !sum.Audit.Clean() || sum.MovesAcked != 0 || strings.Contains(fmt.Sprint(sum.NotAudited), "resigned") {
 				t.Errorf("%v; audit %v, %d moves", err, sum.Audit, sum.MovesAcked)
 			}
 		})
@@ -398,6 +426,21 @@ serve(Quiz())`), 0o600)
 	if sent := s.took(); !strings.HasPrefix(sent, "move 3, move 5") || strings.Contains(sent, "auto") || err == nil || !strings.Contains(err.Error(), "ZeroDivisionError") {
 		t.Errorf("%s: %v", sent, err)
 	}
+	s = &stage{onMove: refuseMove}
+	s.perform(t, Config{Player: command + "quiz"}, nil, func() {
+		s.show(`{"n":4}`)
+		s.ask(&wirepb.Prompt{Optional: true})
+		s.ask(&wirepb.Prompt{Game: []byte(`{"moves":[5]}`)})
+		s.ask(&wirepb.Prompt{})
+		sent := s.await("auto")
+		if sent != "move 3, move 5, move 3, move auto" {
+			t.Errorf("only the bot's refused answer to a required prompt needs auto-play: %s", sent)
+		}
+	})
+	s = new(stage)
+	s.perform(t, Config{Player: fmt.Sprintf(`PYTHONPATH='%s' python3 -B -c 'from teahouse_worker import *; play(lambda p: Action(chat=p.game))'`, library)}, nil, func() {
+		s.await("chat quiz")
+	})
 	if _, err := new(stage).perform(t, Config{Player: command + "chess"}, nil, nil); err == nil || !strings.Contains(err.Error(), "names neither") {
 		t.Error(err)
 	}
@@ -422,5 +465,46 @@ func TestLineOfARampIsForgotten(t *testing.T) {
 	stages := plannedStages([]Stage{{time.Minute, 50}, {time.Minute, 50}, {time.Minute, 80}})
 	if m.worst != 2 || !report.IsRamp(stages, 0) || report.IsRamp(stages, 1) || report.IsRamp(stages, 2) {
 		t.Errorf("the worst line is %v in %+v", m.worst, stages)
+	}
+}
+
+func TestSignalsOfATableMateAreTimedAndAudited(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := new(stage)
+		sum, _ := s.perform(t, Config{}, &inProcess{decide: answers}, func() {
+			time.Sleep(time.Second)
+			log := s.logs.join(7)
+			for _, value := range values("1", "2", "3") {
+				log.Add(audit.Source{Hand: 1, Seat: 1}, value, 3, time.Now())
+			}
+			time.Sleep(250 * time.Millisecond)
+			for _, value := range values("1", "3", "3") {
+				s.out <- &wirepb.Envelope{Body: &wirepb.Envelope_Signal{Signal: &wirepb.Signal{Seat: 1, Value: value}}}
+			}
+			time.Sleep(750 * time.Millisecond)
+			s.logs.leave(7)
+			if i := s.Measure(); s.Actions() != 3 || i.Signals.DelayMS.Max != 250 || !s.lanes[0].played.Load() {
+				t.Errorf("%d actions, %+v", s.Actions(), i.Signals)
+			}
+		})
+		got := sum.Signals
+		if got.ReceivedPerS != 1.5 || got.DelayMS.Max != 250 || got.Missed != 1 || got.Untimed != 1 || len(sum.Histograms["signals.delay_ms"]) != 1 || len(s.logs.open) != 0 {
+			t.Errorf("%+v; %d logs are left", got, len(s.logs.open))
+		}
+		if sum.Audit.SignalsDuplicated != 1 || sum.Audit.Skipped&report.CheckSignalOrder != 0 || sum.Incomplete() != nil {
+			t.Errorf("%#v: %v", sum.Audit, sum.Incomplete())
+		}
+	})
+}
+
+func TestSignalsOfOtherPhasesAreNotInTheRates(t *testing.T) {
+	var m signalMeter
+	for _, next := range []func(){m.beginSteady, m.freeze, func() {}} {
+		m.add(report.Signals{Sent: 1}, 0)
+		next()
+	}
+	sum := report.Summary{DurationS: 1, Histograms: map[string]map[int64]int64{}}
+	if m.into(&sum); sum.Signals.Sent != 3 || sum.Signals.SentPerS != 1 {
+		t.Errorf("%+v", sum.Signals)
 	}
 }

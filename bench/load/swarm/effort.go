@@ -25,16 +25,21 @@ type turnTimes struct {
 }
 
 // paceSums has the time that players were asked to wait, and the time that they waited beyond it.
-type paceSums struct{ asked, extra atomic.Int64 }
+type paceSums struct{ waits, asked, extra atomic.Int64 }
 
 func (p *paceSums) add(asked, extra time.Duration) {
+	p.waits.Add(1)
 	p.asked.Add(int64(asked))
 	p.extra.Add(int64(max(0, extra)))
 }
 
-// end returns the share of the asked pace that was lost since its last call.
+// end returns the share of the asked pace that was lost since its last call, or 0 if there were too few waits to tell.
 func (p *paceSums) end() float64 {
+	const enough = 20
 	asked, extra := p.asked.Swap(0), p.extra.Swap(0)
+	if p.waits.Swap(0) < enough {
+		return 0
+	}
 	return float64(extra) / float64(max(1, asked+extra))
 }
 
@@ -50,8 +55,8 @@ func (m *effortMeter) moved(t turn, sent, answered time.Time) {
 		}
 		sums.deciding.Add(int64(sent.Sub(wanted)))
 		sums.whole.Add(int64(answered.Sub(t.began)))
-		if t.paced {
-			sums.moves.add(wanted.Sub(t.began), answered.Sub(wanted)-unnoticed)
+		if t.pace > 0 {
+			sums.moves.add(t.pace, answered.Sub(wanted)-unnoticed)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package swarm
 import (
 	"context"
 	"errors"
+	"math"
 	"time"
 
 	"teahouse/bench/audit"
@@ -208,12 +209,12 @@ func (s *sitting) keepView(e client.Event) {
 // turn is the course of one prompt.
 type turn struct {
 	number  uint64
-	asked   time.Time // when the prompt was issued
-	began   time.Time // when the player read it
-	thought time.Time // when the player wanted to move
-	latest  time.Time // deadline for sending the move; zero = none
-	due     time.Time // in an open loop, when the move is scheduled
-	paced   bool      // the time from began to thought was asked for
+	asked   time.Time     // when the prompt was issued
+	began   time.Time     // when the player read it
+	thought time.Time     // when the player wanted to move
+	latest  time.Time     // deadline for sending the move; zero = none
+	due     time.Time     // in an open loop, when the move is scheduled
+	pace    time.Duration // the mean time that the player is asked to wait before such a move; 0 = none
 }
 
 // beginTurn returns a prompt's turn, and its remaining limit for player.think. The player aims to move within half of the whole limit.
@@ -221,9 +222,12 @@ func (s *sitting) beginTurn(open *wirepb.OpenPrompt, asked time.Time) (t turn, l
 	if s.seating.since.Load() != nil { // a prompt proves that the player is seated, so the wait for a table is over
 		s.seating.end()
 	}
-	t = turn{number: open.Number, asked: asked, began: time.Now(), paced: s.s.cfg.Pace > 0}
+	t = turn{number: open.Number, asked: asked, began: time.Now(), pace: s.s.cfg.Pace}
 	if limit = s.turns.limit(open.Prompt, t.began); limit > 0 {
 		t.latest = asked.Add(limit / 2)
+		if t.pace > 0 { // the mean of think times that are cut off at half of the limit
+			t.pace = time.Duration(-float64(t.pace) * math.Expm1(-float64(limit/2)/float64(t.pace)))
+		}
 		limit = max(1, limit-2*time.Since(asked))
 	}
 	return t, limit

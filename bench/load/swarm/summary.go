@@ -48,7 +48,10 @@ func (s *Swarm) judge(sum *report.Summary) {
 	s.book.mu.Lock()
 	defer s.book.mu.Unlock()
 	r := s.book.result
-	sum.Audit, sum.NotAudited = r.Audit, append(s.notAudited(r), s.book.spared.notAudited()...)
+	sum.Audit, sum.NotAudited = r.Audit, s.notAudited(r)
+	if s.failure.Load() == nil { // else that is why rounds were given up
+		sum.NotAudited = append(sum.NotAudited, s.book.spared.notAudited()...)
+	}
 	sum.HandsFinished, sum.HandsUnfinished, sum.RoundsVoided = r.HandsFinished, r.HandsUnfinished+s.book.spared.hands, r.RoundsVoided
 	sum.HandsShared, sum.Records, sum.PromptsPassed = r.HandsShared, r.Records, r.Passed
 	judgeSignals(sum, r)

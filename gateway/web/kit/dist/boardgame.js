@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 import { inspect } from "node:util";
-import { a as asBot, i as Reject, o as notJSON, t as serve } from "./worker-BmDOpN9n.js";
+import { a as asBot, i as Reject, o as notJSON, t as serve } from "./worker-TGXV8Rlc.js";
 /** `require` is needed because Node.js cannot import boardgame.io's subpaths, which are directories. */
 function loadEngine(require, name = "boardgame.io") {
 	const { version } = require(`${name}/package.json`);

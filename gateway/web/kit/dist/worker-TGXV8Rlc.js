@@ -665,6 +665,7 @@ const { busy, replies } = process.getBuiltinModule("node:worker_threads").worker
 const files = new Map();
 let looks = 0;
 let session;
+let restsUntil = 0; // because a stack costs the script time
 
 function report({ params }) {
   const line = ({ functionName, location: at }) => "at " + (functionName || "<anonymous>") + " (" + files.get(at.scriptId) + ":" + (at.lineNumber + 1) + ")";
@@ -675,8 +676,8 @@ function report({ params }) {
 
 setInterval(() => {
   looks = Atomics.load(busy, 0) ? looks + 1 : 0;
-  if (looks < 4 || session) return;
-  looks = 0;
+  if (looks < 4 || session || performance.now() < restsUntil) return;
+  restsUntil = performance.now() + 4000;
   session = new Session();
   session.connectToMainThread();
   session.on("Debugger.scriptParsed", ({ params }) => files.set(params.scriptId, params.url));
