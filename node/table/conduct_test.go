@@ -388,3 +388,13 @@ func TestLegalTimeoutThatEndsAHand(t *testing.T) {
 		}
 	}
 }
+
+func TestBotThatForfeitsIsNoQuitter(t *testing.T) {
+	for _, level := range []versions.Feature{versions.OwnPlay, versions.TrueResults} {
+		r := fixture{scores: []int64{10, 2, 0}, active: []int{2}, timeout: true}.open(t, level.Level(), &linkpb.CreateTable{Seats: withBot()})
+		r.g = naming{r.g, game.Result{TimedOut: true, Out: []int{2}}}
+		if hands, ended := r.finish(); len(hands[0].Forfeited) > 0 || ended.SeatResults[2].Forfeited {
+			t.Errorf("level %d: the seats %v have quit, and the players are sent %v", level.Level(), hands[0].Forfeited, ended.SeatResults)
+		}
+	}
+}

@@ -169,6 +169,7 @@ func TestWhoForfeitsIfAGoGameFails(t *testing.T) {
 		{"the state is nearly full", 2, "timeout", "full", "0:vote", "void", "void"},
 		{"the turn is passed at the last moment", 2, "expire", "in turn", "0:vote", "void", "void"},
 		{"the late seat is a bot's", 2, "expire", "bot", "0:vote", "void", "void"},
+		{"a bot's timeout", 2, "timeout", "bot", "0:vote", "[] []", "void"},
 		{"the game is built in", 2, "expire", "built in", "0:vote", "void", "void"},
 	} {
 		for level, want := range map[uint32]string{versions.TrueResults.Level(): c.want, versions.OwnPlay.Level(): c.at17} {

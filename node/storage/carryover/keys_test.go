@@ -1,6 +1,7 @@
 package carryover
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -105,4 +106,47 @@ func TestTokenKeys(t *testing.T) {
 		t.Fatal(err)
 	}
 	step("a withdrawal before the start", "c c", "c", "")
+}
+
+// countedMarks counts how often the marks are saved, and how many.
+type countedMarks struct {
+	markTable
+	saves, marks int
+}
+
+func (c *countedMarks) SaveMarks(ctx context.Context, replace, higher map[string]int64) error {
+	c.saves, c.marks = c.saves+1, c.marks+len(replace)
+	return c.markTable.SaveMarks(ctx, replace, higher)
+}
+
+// While the keys stay the same, the leader uses the database only now and then, and changes nothing in it. A failed step is repeated.
+func TestUnchangedKeysAreNotSavedAgain(t *testing.T) {
+	db, reports := &countedMarks{markTable: markTable{}}, []string{"a b", "b a b"}
+	k := &Keys{Store: db, Generation: 1, Authority: func() int64 { return 1 }, Logger: slog.New(slog.DiscardHandler)}
+	k.InUse = func() ([][]byte, bool) { return bytes.Fields([]byte(reports[k.steps%2])), true }
+	for range checkEvery - 1 {
+		if err := k.Step(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if db.saves != 1 || db.marks != 4 {
+		t.Errorf("%d marks are saved in %d steps", db.marks, db.saves)
+	}
+	db.markTable[broken] = 1
+	if k.Step(t.Context()) == nil || k.Step(t.Context()) == nil || db.marks != 4 {
+		t.Errorf("the periodic check is not made and repeated, or it saves %d marks again", db.marks-4)
+	}
+}
+
+func TestOperatorIsWarnedOfInheritedKeys(t *testing.T) {
+	for saved, want := range map[int64]bool{gormstore.TokenKeyInUse: true, gormstore.TokenKeyWithdrawn: false} {
+		var log strings.Builder
+		k := &Keys{
+			Store: markTable{gormstore.TokenKeyMarks + "YQ": saved}, Generation: 1, Authority: func() int64 { return 1 },
+			InUse: func() ([][]byte, bool) { return [][]byte{[]byte("new")}, true }, Logger: slog.New(slog.NewTextHandler(&log, nil)),
+		}
+		if err := k.Step(t.Context()); err != nil || strings.Contains(log.String(), "--withdraw") != want {
+			t.Errorf("after a key in the state %d: %q, %v", saved, &log, err)
+		}
+	}
 }

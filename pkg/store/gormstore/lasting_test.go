@@ -285,6 +285,9 @@ func TestARestoreKeepsTakedowns(t *testing.T) {
 	}
 	newer := l.backUp(4)
 	l.wantRestored(newer, false, "0 takedowns", asBackedUp)
+	if got := fmt.Sprint(l.query("SELECT COUNT(*) FROM accounts")); got != "[[8]]" {
+		t.Errorf("%s accounts after a guest's name was carried over", got)
+	}
 
 	// The database is older than a backup in which one player is deleted, and another has lost a second name.
 	l.with(func(s *gormstore.Store) {
@@ -338,6 +341,53 @@ func TestAnOlderDatabaseUndoesNothingInTheBackup(t *testing.T) {
 	l.wantRestored(branch, false, "2 deletions, 3 bans, 0 lifted bans", want)
 }
 
+func TestARestoreKeepsASecondTakedownOfAName(t *testing.T) {
+	l := newLivedSQLite(t)
+	l.with(func(s *gormstore.Store) {
+		must(t, s.Accounts.WithdrawName(t.Context(), rowdyGuest, "rude", "first", nil))
+	})
+	backup := l.backUp(2)
+	l.with(func(s *gormstore.Store) {
+		must(t, s.Accounts.WithdrawName(t.Context(), rowdyGuest, "worse", "second", nil))
+	})
+	l.pass(3)
+	l.wantRestored(backup, false, "1 takedown,", asBackedUp)
+	if got := fmt.Sprint(l.query("SELECT name FROM replaced_names")); got != "[[second]]" {
+		t.Errorf("the replaced names are %s", got)
+	}
+}
+
+// The backup and the database have both gone through an earlier restore. Another installation was founded while that one was under way.
+func TestARestoreOfARestoredCluster(t *testing.T) {
+	l := newLivedSQLite(t)
+	must(t, l.tryRestore(l.backup, true, io.Discard))
+	l.with(func(s *gormstore.Store) { l.bear(s, day(3)) })
+	backup := l.backUp(4)
+	l.goOn()
+	l.pass(5)
+	l.wantRestored(backup, false, allCarried, asChanged)
+
+	other := newLived(t, "sqlite:"+filepath.Join(t.TempDir(), "teahouse.db"))
+	other.goOn()
+	other.exec("UPDATE births SET created_ms = %d", day(2).UnixMilli())
+	other.wantRestored(backup, false, "another cluster or installation", asBackedUp)
+}
+
+// A new login takes no access away, so a restore undoes it. The replaced database may return its rows in any order.
+func TestARestoreCarriesNothingThatTheBackupHas(t *testing.T) {
+	l := newLivedSQLite(t)
+	l.goOn()
+	l.exec("INSERT INTO links VALUES ('a', -3, 1, 1), ('z', -4, 1, 1)")
+	backup, before := l.backUp(3), l.access()
+	l.with(func(s *gormstore.Store) {
+		l.change(s, robbed, func(a *store.Account) { a.Logins = []store.Login{{Family: 3}} })
+	})
+	l.exec("ALTER TABLE links RENAME TO indexed_links")
+	l.exec("CREATE TABLE links AS SELECT * FROM indexed_links ORDER BY token DESC")
+	l.pass(4)
+	l.wantRestored(backup, false, "0 deletions, 0 bans, 0 lifted bans, 0 mutes, 0 takedowns, 0 password changes and 0 revocations", before)
+}
+
 func TestARestoreTakesNothingFromStrangers(t *testing.T) {
 	l := newLivedSQLite(t)
 	for _, change := range []string{"cluster = 'other'", "created_ms = created_ms + 1", "created_ms = created_ms - 1"} {
@@ -353,7 +403,13 @@ func TestARestoreReadsWhatItCanOfADamagedDatabase(t *testing.T) {
 	l.goOn()
 	l.exec("DROP TABLE links")
 	l.exec("UPDATE accounts SET logins = '{' WHERE player = %d", bystander)
-	l.wantRestored(l.backup, false, "NOT carried over: some or all disabled replay links", strings.Replace(asChanged, "links=[", "links=[[dropped] ", 1))
+	withLink := strings.Replace(asChanged, "links=[", "links=[[dropped] ", 1)
+	l.wantRestored(l.backup, false, "NOT carried over: some or all disabled replay links", withLink)
+	l.exec("UPDATE accounts SET logins = '{' WHERE player = %d", bystander)
+	var out strings.Builder
+	if must(t, l.tryRestore(l.backup, false, &out)); !strings.Contains(out.String(), "NOT carried over: some or all password changes") {
+		t.Errorf("with an unreadable account, the restore says %q", &out)
+	}
 	file := strings.TrimPrefix(l.dsn, "sqlite:")
 	must(t, os.WriteFile(file, []byte(strings.Repeat("junk", 2000)), 0o600))
 	l.wantRestored(l.backup, false, "cannot be read", asBackedUp)
