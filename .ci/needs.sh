@@ -24,7 +24,7 @@ needs() {
   systems | flakes) echo $slow $doors tmux sqlite3 rclone s3cmd openssl ;;
   shipped) echo $scripts curl ;;
   smoke) echo haproxy nginx ;;
-  browser) echo $browser ;;
+  screens | browser) echo $browser ;;
   lossy) echo $browser iproute2 nftables ;;
   doors) echo $scripts $doors ;;
   containers | kubernetes) echo $hosts prometheus iptables conntrack dmsetup ;;

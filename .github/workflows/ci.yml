@@ -29,7 +29,7 @@ jobs:
           - run lint compatible
           - run race
           - run systems
-          - run browser
+          - run screens browser
           - run shipped csharp smoke disks
           - long containers
           - long machines server
