@@ -201,6 +201,9 @@ func TestWhoForfeitsIfAGoGameFails(t *testing.T) {
 					deadline := &tablepb.Command_Deadline{Deadline: r.table.Due(r.now)[0]}
 					out := r.table.Apply(table.Entry{NowMS: r.now, Room: 1, Command: &tablepb.Command{Table: uint64(tableID), Body: deadline}})
 					reported = reported || out.Forgiven != "" || out.Void != ""
+					if c.quirk == "built in" && out.Forgiven != "" {
+						t.Errorf("the table has tried to undo the call: %s", out.Forgiven)
+					}
 					if c.fails == "expire and Restore" && !strings.Contains(out.Void, "snapshot") {
 						t.Errorf("the operator is told %q", out.Void)
 					}

@@ -373,6 +373,19 @@ func TestARestoreOfARestoredCluster(t *testing.T) {
 	other.wantRestored(backup, false, "another cluster or installation", asBackedUp)
 }
 
+// Idle nodes go on stamping the database. A database that was restored from their backup still knows all that is in it.
+func TestARestoreOfAnIdleClusterCanBeRepeated(t *testing.T) {
+	l := newLivedSQLite(t)
+	l.exec("REPLACE INTO marks VALUES ('stamp:disk', %d)", day(1).Add(time.Hour).UnixMilli())
+	backup := filepath.Join(t.TempDir(), "idle.db")
+	l.with(func(s *gormstore.Store) { must(t, s.Schema.Snapshot(t.Context(), backup, io.Discard)) })
+	l.goOn()
+	l.wantRestored(backup, false, allCarried, asChanged)
+	l.with(func(s *gormstore.Store) { l.bear(s, day(3)) })
+	l.pass(4)
+	l.wantRestored(backup, false, allCarried, asChanged)
+}
+
 // A new login takes no access away, so a restore undoes it. The replaced database may return its rows in any order.
 func TestARestoreCarriesNothingThatTheBackupHas(t *testing.T) {
 	l := newLivedSQLite(t)
