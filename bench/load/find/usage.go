@@ -98,7 +98,7 @@ func (u *Usage) addCPU(r Resource, name string, was, now status.Process, seconds
 func (u *Usage) addNode(was, now host.Status, seconds float64) {
 	name := now.Node
 	rate := func(from, to uint64) float64 { return float64(to-from) / seconds }
-	u.Nodes, u.Tables = max(u.Nodes, len(now.Members)), max(u.Tables, now.Queues.Tables)
+	u.Nodes, u.Tables = max(u.Nodes, len(now.Members)), max(u.Tables, was.Queues.Tables, now.Queues.Tables) // many may be between two rounds at one reading
 	u.KeptBytes += float64(now.Signals.KeptBytes)
 	u.RaftBytes += rate(was.Raft.SentBytes, now.Raft.SentBytes)
 	u.LogBytes += rate(was.Raft.LogBytes, now.Raft.LogBytes)
