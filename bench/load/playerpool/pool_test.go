@@ -61,7 +61,9 @@ func misbehave(p *player.Player[struct{ Do string }, int]) (a player.Action) {
 		a.Move = p.Prompt.Moves[1]
 	}
 	for _, s := range p.Signals {
-		a.Signals = append(a.Signals, s.Value)
+		var value any
+		json.Unmarshal(s.Value, &value)
+		a.Signals = append(a.Signals, value)
 	}
 	a.Keep, a.Chat, a.WakeMS = true, fmt.Sprintf("%d %s %d %d %s %d", p.ID, p.Game, p.Hand, p.Seat, p.View.Do, p.Memory), float64(1+p.Random.IntN(1e9))
 	return a
@@ -136,15 +138,12 @@ func TestPlayersKeepTheirState(t *testing.T) {
 				t.Fatalf("player %d: %+v", id, a)
 			}
 		}
-		const value = `{"b":"<茶>","a":1.5}`
+		const value = `{"a":1.5,"b":"<茶>"}`
 		got := ask(
 			player.Call{ID: 7, Prompt: &player.Prompt{Moves: []json.RawMessage{[]byte("1"), []byte("0")}}, Signals: []player.Signal{{Value: []byte(value)}}},
 			player.Call{ID: 7, View: []byte(`{"do":"rest"}`)}, player.Call{ID: 8, View: []byte(`{"do":"nothing"}`)},
 		)
-		var sent, want any
-		json.Unmarshal(got[0].Signals[0], &sent)
-		json.Unmarshal([]byte(value), &want)
-		if a := got[0]; a.Chat != "7 quiz 2 3 play 2" || string(a.Move) != "0" || !a.Keep || fmt.Sprint(sent) != fmt.Sprint(want) {
+		if a := got[0]; a.Chat != "7 quiz 2 3 play 2" || string(a.Move) != "0" || !a.Keep || string(a.Signals[0]) != value {
 			t.Errorf("%+v", a)
 		}
 		if a := got[1]; a.Chat != "7 quiz 2 3 rest 3" || a.Moves() || len(a.Signals) != 0 || got[2].Chat != "" {
@@ -208,4 +207,10 @@ func TestBrokenWorkers(t *testing.T) {
 			t.Errorf("%s: %v", text, err)
 		}
 	}
+}
+
+func TestWorkerRunsInItsDirectory(t *testing.T) {
+	dir := t.TempDir()
+	os.WriteFile(filepath.Join(dir, "player.sh"), []byte(`echo '{"player":1}' >&4; read line <&3`), 0o600)
+	started(t, scriptpool.Command{Args: []string{"sh", "player.sh"}, Dir: dir}, 1)
 }

@@ -508,3 +508,34 @@ func TestSignalsOfOtherPhasesAreNotInTheRates(t *testing.T) {
 		t.Errorf("%+v", sum.Signals)
 	}
 }
+
+func TestWaitBeforeAPromptIsNoPartOfItsMove(t *testing.T) {
+	var m effortMeter
+	now := time.Now()
+	m.moved(turn{began: now, thought: now.Add(-time.Hour)}, now.Add(time.Second), now.Add(4*time.Second))
+	if e := m.steady.end(0); e.Deciding != 0.25 {
+		t.Errorf("%+v", e)
+	}
+}
+
+func TestBotsComeFromTheLocalCluster(t *testing.T) {
+	state := filepath.Join(t.TempDir(), "state.json")
+	os.WriteFile(state, []byte(`{"games": ["node a.js", "python3 b.py"], "dir": "/game"}`), 0o600)
+	for player, want := range map[string]string{"": "node a.js in /game; python3 b.py in /game; ", "node c.js": "node c.js in ; "} {
+		got := ""
+		for _, command := range (&Swarm{cfg: Config{State: state, Player: player}}).gameCommands() {
+			got += fmt.Sprintf("%v in %s; ", command, command.Dir)
+		}
+		if got != want {
+			t.Errorf("--player %q: %s", player, got)
+		}
+	}
+}
+
+func TestSenderWhoHasLeftIsNotBusy(t *testing.T) {
+	s := unconnected(t, Config{Players: 1})
+	s.players[0].signalledAt.Store(int64(time.Hour))
+	if n := s.Busy(anywhere); n != 0 {
+		t.Errorf("%d are busy", n)
+	}
+}
