@@ -56,3 +56,19 @@ func TestScriptIsBlamedOnlyIfItIsBusy(t *testing.T) {
 		t.Error("the generator's lag passes as the delay of signals")
 	}
 }
+
+func TestSignalsThatNobodyMayHearFailTheRun(t *testing.T) {
+	for name, c := range map[string]struct {
+		signals Signals
+		fails   bool
+	}{
+		"a game without signalTo": {Signals{Sent: 200, Dropped: map[string]int{notAllowed: 180}}, true},
+		"a few after a hand":      {Signals{Sent: 200, Dropped: map[string]int{notAllowed: 3}}, false},
+		"many silenced players":   {Signals{Sent: 200, Received: 20, Dropped: map[string]int{notAllowed: 180}}, false},
+	} {
+		err := Summary{DurationS: 5, MovesAcked: 10, Signals: c.signals}.Incomplete()
+		if (err != nil) != c.fails || c.fails && !strings.Contains(err.Error(), "signalTo") {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}

@@ -83,10 +83,10 @@ func (s Summary) turnout() Turnout {
 // ErrIdle means that a run has tested nothing.
 var ErrIdle = errors.New(`the players made no move and received no signal; ` + howToPlay)
 
-const howToPlay = `give them a script, as in --player "node player.js", or let the rules list their moves or have a bot`
+const howToPlay = `they need listed moves, a bot in the rules, or a script that returns legal moves, as in --player "node player.js"`
 
-// Incomplete returns an error if the run was cut short, or if its players or those of one queue did nothing. Such a run fails even
-// without a threshold.
+// Incomplete returns an error if the run was cut short, if the rules refused its signals, or if its players or those of one queue did
+// nothing. Such a run fails even without a threshold.
 func (s Summary) Incomplete() error {
 	switch {
 	case s.StoppedEarly && len(s.Stages) > 0:
@@ -95,6 +95,8 @@ func (s Summary) Incomplete() error {
 		return errors.New("the run was stopped before its end; a swarm that is meant to play until it is stopped needs --duration 0")
 	case s.Error != "":
 		return nil // the error is the cause
+	case s.Signals.Received == 0 && 2*s.Signals.Dropped[notAllowed] > s.Signals.Sent:
+		return errors.New("the player script sent signals, but nobody may hear them; the rules need a signalTo that lists their listeners")
 	case s.DurationS > 0 && s.MovesAcked == 0 && s.Signals.Received == 0:
 		return cmp.Or(s.turnout().Shortfall(), ErrIdle)
 	}

@@ -15,6 +15,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"strings"
 	"sync"
 	"time"
 
@@ -108,8 +109,11 @@ func (w *worker) greet(ctx context.Context) error {
 		return err
 	}
 	line, err := w.Receive()
+	if err != nil && !strings.Contains(err.Error(), "\n") { // the script has printed no cause
+		err = fmt.Errorf("%w; a player script must call play, or in Go player.Serve", err)
+	}
 	if err != nil {
-		return cmp.Or(ctx.Err(), fmt.Errorf("%w\na player script must call play, or in Go player.Serve", err))
+		return cmp.Or(ctx.Err(), err)
 	}
 	var first struct{ Player, Protocol int }
 	_ = json.Unmarshal(line, &first) // any other line leaves both numbers 0

@@ -214,3 +214,12 @@ func TestWorkerRunsInItsDirectory(t *testing.T) {
 	os.WriteFile(filepath.Join(dir, "player.sh"), []byte(`echo '{"player":1}' >&4; read line <&3`), 0o600)
 	started(t, scriptpool.Command{Args: []string{"sh", "player.sh"}, Dir: dir}, 1)
 }
+
+func TestOnlyASilentExitSuggestsAMissingCall(t *testing.T) {
+	for text, hinted := range map[string]bool{"true": true, "echo no such file; exit 1": false} {
+		_, err := Start(t.Context(), Config{Command: scriptpool.Command{Args: []string{"sh", "-c", text}}, Workers: 1, Logger: slog.New(slog.DiscardHandler)})
+		if err == nil || strings.Contains(err.Error(), "must call play") != hinted {
+			t.Errorf("%s: %v", text, err)
+		}
+	}
+}

@@ -302,6 +302,7 @@ func (a *actor) chat(text string) {
 			a.s.meter.chats.Add(1)
 		} else if a.life.Err() == nil {
 			a.s.meter.failed(err)
+			a.s.warnChat.Do(func() { a.s.cfg.Logger.Warn("a chat message of the player script was refused", "err", err) })
 		}
 		a.post(func() error {
 			a.chats--
@@ -316,7 +317,9 @@ func (a *actor) move(ctx context.Context, t turn, move []byte) {
 	a.tasks.Go(func() {
 		refusal, err := a.send(ctx, t, move)
 		if refusal != nil {
-			a.s.warnRefused.Do(func() { a.s.cfg.Logger.Warn("a move of the player script was refused", "err", refusal) })
+			a.s.warnMove.Do(func() {
+				a.s.cfg.Logger.Warn("a move of the player script was refused", "move", fmt.Sprintf("%.200s", move), "err", refusal)
+			})
 		}
 		a.post(func() error {
 			a.moving = false

@@ -441,7 +441,7 @@ serve(Quiz())`), 0o600)
 	s.perform(t, Config{Player: fmt.Sprintf(`PYTHONPATH='%s' python3 -B -c 'from teahouse_worker import *; play(lambda p: Action(chat=p.game))'`, library)}, nil, func() {
 		s.await("chat quiz")
 	})
-	if _, err := new(stage).perform(t, Config{Player: command + "chess"}, nil, nil); err == nil || !strings.Contains(err.Error(), "names neither") {
+	if _, err := new(stage).perform(t, Config{Player: command + "chess"}, nil, nil); err == nil || !strings.Contains(err.Error(), "name a player script instead") {
 		t.Error(err)
 	}
 	for _, cfg := range []Config{{Player: "node 'x"}, {Player: "node x", Rate: 1}} {

@@ -129,15 +129,15 @@ func (l *lane) adopt(queues []*wirepb.QueueInfo, cfg Config) error {
 // churns reports whether any lane plays at open tables.
 func (s *Swarm) churns() bool { return slices.ContainsFunc(s.lanes, (*lane).churns) }
 
-// seats returns the number of seated players, and the number of full tables that they amount to.
+// seats returns the number of seated players, and the fewest tables that hold them.
 func (s *Swarm) seats() (players, tables int) {
 	if !closed(s.begun) {
 		return 0, 0
 	}
 	for _, l := range s.lanes {
-		n := int(l.seated.Load())
+		n, seats := int(l.seated.Load()), int(cmp.Or(l.mode.GetSeats(), 4))
 		players += n
-		tables += n / int(cmp.Or(l.mode.GetSeats(), 4))
+		tables += (n + seats - 1) / seats
 	}
 	return players, tables
 }

@@ -107,7 +107,7 @@ func (s *Swarm) startBots(ctx context.Context) (stop func(), err error) {
 		}
 	}
 	if s.cfg.Player != "" && s.script == nil && !slices.ContainsFunc(s.lanes, func(l *lane) bool { return l.bot != nil }) {
-		return stop, fmt.Errorf("--player names neither a player script nor the game of %s with a bot for free input", s.lanes[0].name())
+		return stop, fmt.Errorf("--player starts a game, but none whose bot can make the free input of %s; name a player script instead", s.lanes[0].name())
 	}
 	return stop, nil
 }

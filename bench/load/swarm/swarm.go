@@ -66,7 +66,8 @@ type Swarm struct {
 	effort      effortMeter
 	pacer       pacer
 	warnBacklog sync.Once
-	warnRefused sync.Once
+	warnMove    sync.Once
+	warnChat    sync.Once
 	signals     signalMeter
 	logs        signalLogs
 	script      playerScript                // nil = no player script plays; set before the first login

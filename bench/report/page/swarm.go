@@ -45,6 +45,7 @@ func Swarm(s report.Summary) Page {
 		p.Title = "Up to " + p.Title
 	}
 	if s.Signals.Any() {
+		p.Tiles = append(p.Tiles, Tile{"Signal delay p99", millis(s.Signals.DelayMS.P99), fmt.Sprintf("in steady play; %.2f %% lost in all", s.Signals.LostPercent())})
 		p.Tables = append(p.Tables, Table{Title: "Signals", Rows: s.Signals.Rows()})
 	}
 	for _, table := range s.Breakdowns() {
@@ -145,7 +146,7 @@ func latencies(s report.Summary) Table {
 }
 
 func audited(s report.Summary) Table {
-	t := Table{Title: "Audit", Note: "every event that players received, checked against a replay of each hand and the database", Rows: s.Audit.Rows()}
+	t := Table{Title: "Audit", Note: "every event that players received, checked against a replay of each hand and the database, unless listed as not audited", Rows: s.Audit.Rows()}
 	for _, what := range s.NotAudited {
 		t.Rows = append(t.Rows, []string{"Not audited: " + what, ""})
 	}
