@@ -25,6 +25,8 @@ heavy=(
   SeatedPlayersReturnAtTheClustersPace ALateGatewayGetsItsShare NoSeatFillsTheState ShareOfAScriptedMatchOutlastsItsLeader HostileSeat
   EveryWayToLeaveATable HomesWithoutAVoteKnowNamesAndLogouts CostOfACommitTick CostOfAnIdleCluster ShardsStartWithoutTheCoordinator
   FailedCallChangesNothing StarvedVotersWaitLonger CatchingUpDoesNotDependOnHistory NodesStopTogether OrdersReachMatchesInSteps
+  TransportKeepsItsContract GreyLeader FourWritersThroughFailovers PlansMeetTheirAims MissingScriptPausesMatches JSONDeltas
+  SnapshotsCostLittleBesideTheLog RollbackCostsOnlyOpenHands
 )
 heavy=$(IFS='|'; echo "^Test(${heavy[*]})\$")
 # Slow tests that take minutes, or compile a release with other libraries. Only .ci/long flakes and .ci/long volume run them.

@@ -19,6 +19,7 @@ import (
 	"teahouse/bench/audit"
 	"teahouse/bench/load/playerpool"
 	"teahouse/bench/report"
+	"teahouse/pkg/client/engine"
 	scripted "teahouse/pkg/game/player"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -538,4 +539,83 @@ func TestSenderWhoHasLeftIsNotBusy(t *testing.T) {
 	if n := s.Busy(anywhere); n != 0 {
 		t.Errorf("%d are busy", n)
 	}
+}
+
+func TestScriptPlaysOnlyASnapshotOfAHandInPlay(t *testing.T) {
+	view, prompt := []byte(`{"n":1}`), &wirepb.OpenPrompt{Number: 9, Prompt: &wirepb.Prompt{}}
+	for name, c := range map[string]struct {
+		snapshot *wirepb.TableView
+		want     string
+	}{
+		"a hand in play":  {&wirepb.TableView{Hand: 2, Game: view, Prompt: prompt}, `hand 2 {"n":1}, move 5`},
+		"a finished hand": {&wirepb.TableView{Hand: 2, Game: view, Finished: &wirepb.FinishedHand{}}, ""},
+		"an ended round":  {&wirepb.TableView{Hand: 2, Game: view, RoundEnded: true}, ""},
+		"no hand yet":     {&wirepb.TableView{}, ""},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			s := new(stage)
+			script := &inProcess{decide: func(calls int, call scripted.Call) playerpool.Action {
+				if calls > 1 {
+					s.note("hand %d %s", call.Place.Hand, call.View)
+				}
+				return answers(calls, call)
+			}}
+			s.perform(t, Config{}, script, func() {
+				time.Sleep(time.Second)
+				c.snapshot.Opened = &wirepb.Opened{Game: "quiz", Json: true}
+				s.push(&wirepb.Push{Kind: wirepb.Push_SNAPSHOT, Table: 7, Number: 9, Payload: payloadOf(c.snapshot)})
+				time.Sleep(time.Second)
+				if got := s.took(); got != c.want {
+					t.Errorf("%s: %q, want %q", name, got, c.want)
+				}
+			})
+		})
+	}
+}
+
+func TestSignalsAndTheirProbesAreNoWait(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := new(stage)
+		sum, _ := s.perform(t, Config{}, &inProcess{decide: answers}, func() {
+			time.Sleep(time.Second)
+			s.players[0].sent(&wirepb.Envelope{Body: &wirepb.Envelope_Ping{Ping: &wirepb.Ping{Nonce: engine.ProbeNonce}}})
+			s.players[0].sent(&wirepb.Envelope{Body: &wirepb.Envelope_Signal{Signal: &wirepb.Signal{}}})
+			time.Sleep(3 * time.Second)
+		})
+		if sum.LongestOutageMS != 0 {
+			t.Errorf("the player has waited %+v", sum.Outages)
+		}
+	})
+}
+
+func TestActionForAnEarlierHandIsDropped(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := new(stage)
+		script := &inProcess{takes: time.Second, decide: func(_ int, c scripted.Call) playerpool.Action {
+			return playerpool.Action{Chat: fmt.Sprintf("hand %d, %d signals", c.Place.Hand, len(c.Signals))}
+		}}
+		s.perform(t, Config{}, script, func() {
+			hear := func(n int) {
+				for range n {
+					s.out <- &wirepb.Envelope{Body: &wirepb.Envelope_Signal{Signal: &wirepb.Signal{Seat: 2, Value: []byte("9")}}}
+				}
+				synctest.Wait()
+			}
+			time.Sleep(100 * time.Millisecond)
+			hear(1)
+			s.deal(2)
+			s.show(`{"n":1}`)
+			time.Sleep(time.Minute)
+			hear(maxUnread + 5)
+			s.show(`{"n":2}`)
+			time.Sleep(time.Minute)
+			s.show(`{"n":3}`)
+			time.Sleep(100 * time.Millisecond)
+			s.tell(&wirepb.TableEvent{Body: &wirepb.TableEvent_HandEnded{HandEnded: &wirepb.HandEnded{}}})
+			time.Sleep(time.Minute)
+		})
+		if got, want := s.took(), fmt.Sprintf("chat hand 2, 0 signals, chat hand 0, %d signals", maxUnread); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	})
 }
