@@ -55,6 +55,7 @@ type stage struct {
 	*Swarm
 	events uint64
 	onMove func(*stage, *wirepb.Call) // default: accept it
+	onChat func(*stage, *wirepb.Call) // default: accept it
 
 	mu   sync.Mutex
 	sent []string // by the player
@@ -137,7 +138,11 @@ func (s *stage) perform(t *testing.T, cfg Config, script *inProcess, direct func
 		},
 		"table.talk": func(l line, c *wirepb.Call) {
 			s.note("chat %s", decoded(c, new(wirepb.TalkRequest)).Text)
-			l.reply(c, wirepb.Code_OK, &wirepb.TalkReply{})
+			if s.onChat != nil {
+				s.onChat(s, c)
+			} else {
+				l.reply(c, wirepb.Code_OK, &wirepb.TalkReply{})
+			}
 		},
 		signalMethod: func(_ line, c *wirepb.Call) {
 			signal := decoded(c, new(wirepb.Signal))
@@ -616,6 +621,24 @@ func TestActionForAnEarlierHandIsDropped(t *testing.T) {
 		})
 		if got, want := s.took(), fmt.Sprintf("chat hand 2, 0 signals, chat hand 0, %d signals", maxUnread); got != want {
 			t.Errorf("got %q, want %q", got, want)
+		}
+	})
+}
+
+func TestChatIsLimitedAndItsRefusalsAreCounted(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := &stage{onChat: func(s *stage, c *wirepb.Call) {
+			time.AfterFunc(time.Second, func() { s.reply(c, wirepb.Code_BAD_REQUEST, nil) })
+		}}
+		script := &inProcess{decide: func(calls int, _ scripted.Call) playerpool.Action {
+			if calls > maxChats+3 {
+				return playerpool.Action{}
+			}
+			return playerpool.Action{Chat: "hi", WakeMS: 10}
+		}}
+		sum, _ := s.perform(t, Config{}, script, func() { time.Sleep(3 * time.Second) })
+		if sum.Chats != 0 || sum.Errors["BAD_REQUEST"] != maxChats || sum.Errors["table.talk not sent"] != 3 {
+			t.Errorf("%d messages, %v", sum.Chats, sum.Errors)
 		}
 	})
 }

@@ -27,6 +27,8 @@ type arcade struct {
 	frozen   time.Duration  // from then on, moves get no answer; 0 = never
 	closes   time.Duration  // from then on, logins get no answer; 0 = never
 	unlisted bool           // prompts list no moves, and the game has no bot
+	opens    time.Duration  // until then, tickets wait
+	script   playerScript
 
 	mu       sync.Mutex
 	began    time.Time
@@ -76,7 +78,7 @@ func (a *arcade) methods() methods {
 			login(l, c, a.guests[id-1])
 		},
 		"queue.list": func(l line, c *wirepb.Call) {
-			modes := []*wirepb.ModeInfo{{Name: "short", Game: "quiz", Seats: 1, NoBots: a.unlisted}, {Name: "long", Game: "quiz", Seats: 1}}
+			modes := []*wirepb.ModeInfo{{Name: "short", Game: "quiz", Seats: 1, NoBots: a.unlisted, Json: a.script != nil}, {Name: "long", Game: "quiz", Seats: 1, Json: a.script != nil}}
 			l.reply(c, wirepb.Code_OK, &wirepb.ListReply{Queues: []*wirepb.QueueInfo{{Name: "bench", Hands: []uint32{1}, Modes: modes}}})
 		},
 		"queue.cancel": refuse(wirepb.Code_OK),
@@ -91,7 +93,12 @@ func (a *arcade) methods() methods {
 			g := a.by[l.Conn]
 			g.table, g.event, g.move, g.left = a.tables, 1, 1, a.moves[m.Mode]
 			matched := &wirepb.Notice{Body: &wirepb.Notice_Matched{Matched: &wirepb.Matched{Ticket: g.table, Table: g.table}}}
-			l.push(&wirepb.Push{Kind: wirepb.Push_NOTICE, Payload: payloadOf(matched)})
+			seat := func() { l.push(&wirepb.Push{Kind: wirepb.Push_NOTICE, Payload: payloadOf(matched)}) }
+			if wait := a.opens - time.Since(a.began); wait > 0 {
+				time.AfterFunc(wait, seat)
+			} else {
+				seat()
+			}
 		},
 		"table.attach": func(l line, c *wirepb.Call) {
 			g := a.by[l.Conn]
@@ -173,6 +180,7 @@ func (a *arcade) run(t *testing.T, cfg Config, drive func(*testing.T, *Swarm)) (
 	synctest.Test(t, func(t *testing.T) {
 		a.began, a.by, cfg.Dial = time.Now(), map[net.Conn]*guest{}, a.dial
 		s := unconnected(t, cfg)
+		s.script = a.script
 		var running sync.WaitGroup
 		running.Go(func() { sum, err = s.Run(t.Context()) })
 		if drive != nil {
@@ -353,5 +361,31 @@ func TestUnknownQueueFailsAtTheFirstLogin(t *testing.T) {
 	_, err := a.run(t, Config{Players: 100, SpawnRate: 10, Duration: time.Second, Queue: "typo"}, nil)
 	if err == nil || !strings.Contains(err.Error(), `does not offer "typo"`) || len(a.guests) != 1 {
 		t.Errorf("after %d logins: %v", len(a.guests), err)
+	}
+}
+
+func TestLineCountsOnlyIfItOutlastsTheRamp(t *testing.T) {
+	for opens, played := range map[time.Duration]bool{38 * time.Second: true, 55 * time.Second: false} {
+		a := &arcade{moves: map[string]int{"short": 100}, opens: opens}
+		sum, _ := a.run(t, Config{Stages: stagesOf(t, "40s:10,20s:10"), Pace: time.Second, Grace: time.Millisecond}, nil)
+		if err := sum.Unplayed(); (err == nil) != played {
+			t.Errorf("a line until %v: %v", opens, err)
+		}
+	}
+}
+
+func TestScriptPlaysInStagesOfAMixWithDrops(t *testing.T) {
+	script := &inProcess{decide: answers}
+	a := &arcade{moves: map[string]int{"short": 2, "long": 20}, unlisted: true, script: script}
+	cfg := Config{Stages: stagesOf(t, "10s:8,50s:8"), Mix: []Share{{"bench", 1}, {"bench/long", 1}}, Drop: 1, Pace: time.Second}
+	sum, _ := a.run(t, cfg, nil)
+	seeds := 0
+	for _, call := range script.calls {
+		if call.Seed != "" {
+			seeds++
+		}
+	}
+	if sum.Queues[0].MovesAcked < 50 || sum.Queues[1].MovesAcked < 50 || sum.Drops.Resumed == 0 || seeds != 8 || sum.Unplayed() != nil {
+		t.Errorf("%+v; %+v; %d players were introduced; %v", sum.Queues, sum.Drops, seeds, sum.Unplayed())
 	}
 }

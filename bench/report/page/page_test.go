@@ -180,3 +180,14 @@ func TestCountsExplainEachOther(t *testing.T) {
 		t.Error("the first login of a search stands for all")
 	}
 }
+
+func TestPageShowsSignals(t *testing.T) {
+	s := played()
+	without := Swarm(s)
+	s.Signals = report.Signals{Sent: 100, Received: 300, Missed: 2, DelayMS: report.Millis{P99: 12}}
+	p := Swarm(s)
+	tile := p.Tiles[len(p.Tiles)-1]
+	if len(p.Tiles) != len(without.Tiles)+1 || !strings.Contains(fmt.Sprint(tile), "2.00 % lost") || p.Tables[0].Title != "Signals" {
+		t.Errorf("%v, %v", tile, p.Tables[0])
+	}
+}
