@@ -143,7 +143,7 @@ func TestAudienceIsThatOfTheSendersEvent(t *testing.T) {
 			log.Add(from, []byte("1"), after, time.Now())
 		}
 		s.Seats[c.listener].Signals.Receive(&log, from, []byte("1"), c.listener)
-		if r := check(t, s); r.SignalsMisdelivered != c.wrong || r.SignalsConfirmed != c.confirmed || strings.Contains(r.String(), "misdelivered") != (c.wrong > 0) {
+		if r := check(t, s); r.SignalsMisdelivered != c.wrong || r.SignalsConfirmed != c.confirmed || (r.Notes != nil) != (c.wrong > 0) || strings.Contains(r.String(), "misdelivered") != (c.wrong > 0) {
 			t.Errorf("%+v: %+v", c, r)
 		}
 	}

@@ -52,15 +52,14 @@ site_is_up() { curl -fsS -m 10 -o /dev/null https://play.example.org/readyz; }
 
 # start_swarm ADDRESS [FLAG...] returns once players are at their tables. They play until stop_swarm.
 start_swarm() {
-  bin/teahouse-bench swarm --addr "$@" --players 8 --pace 200ms --duration 2h --hurry --grace 5m >"$log/swarm" 2>&1 &
+  bin/teahouse-bench swarm --addr "$@" --players 8 --pace 200ms --duration 0 --hurry --grace 5m >"$log/swarm" 2>&1 &
   swarm=$!
-  eventually grep -qE 'left .* [1-9][0-9]* moves/s' "$log/swarm"
+  eventually grep -qE 'playing .* [1-9][0-9]* moves/s' "$log/swarm"
 }
 
-# stop_swarm lets the players finish their rounds, and fails unless the audit is clean. An interrupted swarm without a finding
-# exits with 130.
+# stop_swarm lets the players finish their rounds, and fails unless the audit is clean.
 stop_swarm() {
   kill -INT "$swarm"
-  { wait "$swarm" || (($? == 130)); } && grep -q '^audit  *clean' "$log/swarm" || { tail -n 40 "$log/swarm"; return 1; }
+  wait "$swarm" && grep -q '^audit  *clean' "$log/swarm" || { tail -n 40 "$log/swarm"; return 1; }
   grep -E '^(moves|longest wait|connections|audit)' "$log/swarm" | cut -c1-160
 }

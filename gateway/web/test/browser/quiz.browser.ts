@@ -180,7 +180,7 @@ test("two browsers, a Node.js client and a JSON client play the quiz, and a swar
   expect([...own.errors, ...generic.errors]).toEqual([]);
 
   await sh(`go build -o "${dir}/bench" ./bench`, checkout);
-  const flags = "swarm --state state.json --mode quiz --players 26 --duration 1h --proofs proofs.json";
+  const flags = "swarm --state state.json --mode quiz --players 26 --duration 0 --proofs proofs.json";
   const swarm = promisify(exec)(`exec ./bench ${flags}`, { cwd: dir });
   onTestFinished(() => void swarm.child.kill("SIGKILL"));
   const hands = async () => (await readFile(join(dir, "proofs.json"), "utf8").catch(() => "")).split("\n").slice(0, -1).map((line) => JSON.parse(line));
@@ -192,11 +192,7 @@ test("two browsers, a Node.js client and a JSON client play the quiz, and a swar
     await expect.poll(async () => (await hands()).length, { timeout: 600_000 }).toBeGreaterThan(before + 52); // two more rounds each
     swarm.child.kill("SIGINT"); // it finishes its rounds and audits them
   };
-  const audited = swarm.catch((error: { code: number; stdout: string }) => {
-    if (error.code !== 130) throw error; // the status of an interrupted swarm that has passed every check
-    return error;
-  });
-  const [{ stdout }] = await Promise.all([audited, killDuringPlay()]);
+  const [{ stdout }] = await Promise.all([swarm, killDuringPlay()]); // rejects unless every check passes
   expect(stdout).not.toMatch(/not audited.*replay/);
   expect(Math.max(...(await hands()).map((hand) => hand.players.length))).toBe(12);
 });
