@@ -133,7 +133,8 @@ func TestUnchangedKeysAreNotSavedAgain(t *testing.T) {
 		t.Errorf("%d marks are saved in %d steps", db.marks, db.saves)
 	}
 	db.markTable[broken] = 1
-	if k.Step(t.Context()) == nil || k.Step(t.Context()) == nil || db.marks != 4 {
+	first, second := k.Step(t.Context()), k.Step(t.Context())
+	if first == nil || second == nil || db.marks != 4 {
 		t.Errorf("the periodic check is not made and repeated, or it saves %d marks again", db.marks-4)
 	}
 }
