@@ -411,6 +411,8 @@ class Quiz(Game):
     def view(self, state, seat): return {}
     def result(self, state): return None
     def bot(self, view, moves, random): return 12 // view["n"]
+if len(sys.argv) > 2:
+    Quiz.moves, Quiz.partial_moves = lambda self, state, seat: [1], sys.argv[2] == "partial"
 serve(Quiz())`), 0o600)
 	command := fmt.Sprintf("PYTHONPATH='%s' python3 -B '%s' ", library, file)
 
@@ -433,7 +435,7 @@ serve(Quiz())`), 0o600)
 		t.Errorf("%s: %v", sent, err)
 	}
 	s = &stage{onMove: refuseMove}
-	s.perform(t, Config{Player: command + "quiz"}, nil, func() {
+	_, err = s.perform(t, Config{Player: command + "quiz partial"}, nil, func() {
 		s.show(`{"n":4}`)
 		s.ask(&wirepb.Prompt{Optional: true})
 		s.ask(&wirepb.Prompt{Game: []byte(`{"moves":[5]}`)})
@@ -443,12 +445,17 @@ serve(Quiz())`), 0o600)
 			t.Errorf("only the bot's refused answer to a required prompt needs auto-play: %s", sent)
 		}
 	})
+	if s.took() == "" {
+		t.Errorf("the bot of a game that lists only some moves has not played: %v", err)
+	}
 	s = new(stage)
 	s.perform(t, Config{Player: fmt.Sprintf(`PYTHONPATH='%s' python3 -B -c 'from teahouse_worker import *; play(lambda p: Action(chat=p.game))'`, library)}, nil, func() {
 		s.await("chat quiz")
 	})
-	if _, err := new(stage).perform(t, Config{Player: command + "chess"}, nil, nil); err == nil || !strings.Contains(err.Error(), "name a player script instead") {
-		t.Error(err)
+	for _, other := range []string{"chess", "quiz listed"} { // another game, and one that lists all its moves
+		if _, err := new(stage).perform(t, Config{Player: command + other}, nil, func() {}); err == nil || !strings.Contains(err.Error(), "name a player script instead") {
+			t.Errorf("%s: %v", other, err)
+		}
 	}
 	for _, cfg := range []Config{{Player: "node 'x"}, {Player: "node x", Rate: 1}} {
 		cfg.Addr = "127.0.0.1:1"
