@@ -292,3 +292,19 @@ func TestSpectatorsGetSignalsWithTheirDelay(t *testing.T) {
 		}
 	})
 }
+
+func TestSignalsWaitForNoSpectatorWhoHasLeft(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newStudio(t, func(*Config) {})
+		defer s.close()
+		s.seatScripted(createTable(1, "bench", ``, 1, 1, 2, 3))
+		s.paint(0, 1, "1")
+		unwatched := s.totals.Stats().KeptBytes
+		s.want(s.call(link.MethodWatch, tableID(1), 0, 0, &linkpb.Watch{Release: 1}), wirepb.Code_OK)
+		watched := s.totals.Stats().KeptBytes
+		time.Sleep(10 * time.Minute)
+		if left := s.totals.Stats().KeptBytes; watched <= unwatched || left != unwatched {
+			t.Errorf("%d bytes are kept before the spectator, %d with it, and %d after it", unwatched, watched, left)
+		}
+	})
+}

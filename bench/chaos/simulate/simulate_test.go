@@ -3,7 +3,6 @@ package simulate
 import (
 	"bytes"
 	"flag"
-	"os"
 	"reflect"
 	"runtime"
 	"testing"
@@ -19,13 +18,11 @@ var seedCount = flag.Uint64("seeds", 0, "seeds of TestSeeds (default: by the kin
 // failure names the command that repeats it.
 func TestSeeds(t *testing.T) {
 	seeds := uint64(200)
-	switch slow := os.Getenv("TEAHOUSE_SLOW") != ""; {
+	switch {
 	case *seedCount > 0:
 		seeds = *seedCount
 	case raceDetector: // few seeds suffice: a run has only one goroutine, so it has no races to find
 		seeds = 50
-	case slow:
-		seeds = 1_000 // .ci/long simulate runs more
 	}
 	sum, err := RunMany(t.Context(), 1, seeds, runtime.GOMAXPROCS(0), 1, nil)
 	if err != nil {

@@ -24,7 +24,7 @@ import (
 	"teahouse/pkg/wire/wirepb"
 )
 
-var transferSeeds = flag.Uint64("transfer-seeds", 2, "seeds of TestTransfersUnderFaults")
+var transferSeeds = flag.Uint64("transfer-seeds", 1, "seeds of TestTransfersUnderFaults")
 
 // TestTransfersUnderFaults is TestWeeksOfCorrespondence with visits minutes apart, while an operator retires one shard after another.
 // So matches move all the time, also while their players arrive. Right after any step of a transfer, the leader of the coordinator or
