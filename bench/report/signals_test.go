@@ -72,3 +72,11 @@ func TestSignalsThatNobodyMayHearFailTheRun(t *testing.T) {
 		}
 	}
 }
+
+func TestMergedPhaseHasTheWorstEffort(t *testing.T) {
+	p := Phase{Effort: Effort{Busy: 0.9, Deciding: 0.1}}
+	p.add(Phase{Effort: Effort{Busy: 0.2, Deciding: 0.3, Script: 0.8, Late: 0.4, Stack: "at draw"}})
+	if want := (Effort{Busy: 0.9, Deciding: 0.3, Script: 0.8, Late: 0.4, Stack: "at draw"}); p.Effort != want {
+		t.Errorf("%+v", p.Effort)
+	}
+}

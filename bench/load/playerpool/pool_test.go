@@ -223,3 +223,24 @@ func TestOnlyASilentExitSuggestsAMissingCall(t *testing.T) {
 		}
 	}
 }
+
+func TestCloseWaitsForTheActionsUnderWay(t *testing.T) {
+	command := scriptpool.Command{Args: []string{"sh", "-c", `echo '{"player":1}' >&4; read line <&3; echo '{"actions":[null]}' >&4; read line <&3`}}
+	p, err := Start(t.Context(), Config{Command: command, Workers: 1, Players: 1, Limit: time.Hour, Failed: func(error) {}, Logger: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	began, ended := make(chan struct{}), make(chan struct{})
+	p.Submit(firstCall(0, ""), func(Action) {
+		close(began)
+		time.Sleep(200 * time.Millisecond)
+		close(ended)
+	})
+	<-began
+	p.Close()
+	select {
+	case <-ended:
+	default:
+		t.Error("an action is still being handled")
+	}
+}
