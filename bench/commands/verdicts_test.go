@@ -74,3 +74,8 @@ func TestScaleNeedsPlayAndItsKill(t *testing.T) {
 	wantError(t, "no kill", scale.Result{Swarm: played, Steps: []scale.Step{{}}}.Unchecked(scale.Any), "killed no node")
 	wantError(t, "a kill", scale.Result{Swarm: played, Steps: []scale.Step{{}, {Killed: "node-1"}}}.Unchecked(scale.Any), "")
 }
+
+func TestChaosTakesAScriptedGameAndItsPlayer(t *testing.T) {
+	_, err := runBench("chaos", "--game", "node main.js", "--player", "node player.js", "--threshold", "overlap>1")
+	wantError(t, "the flags are accepted, so the threshold is checked", err, "overlap")
+}

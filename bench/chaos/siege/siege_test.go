@@ -73,6 +73,9 @@ func TestCarelessDoors(t *testing.T) {
 			if err != nil || !strings.Contains(strings.Join(r.Broken, "; "), want) {
 				t.Errorf("%+v, %v; want %q", r, err, want)
 			}
+			if r.Unchanged != nil {
+				t.Errorf("without a status endpoint, %q count as unchanged", r.Unchanged)
+			}
 			if len(Report{Attacks: []Result{r}}.Broken()) == 0 {
 				t.Error("the report is clean")
 			}

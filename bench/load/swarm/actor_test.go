@@ -94,13 +94,13 @@ func (s *stage) took() string {
 	return strings.Join(s.sent, ", ")
 }
 
-// await returns what the player has sent, once that includes a text.
+// await returns what the player has sent, once that includes a text or a minute has passed.
 func (s *stage) await(text string) string {
-	for ; ; time.Sleep(time.Millisecond) {
+	for end := time.Now().Add(time.Minute); ; time.Sleep(time.Millisecond) {
 		s.mu.Lock()
 		sent := strings.Join(s.sent, ", ")
 		s.mu.Unlock()
-		if strings.Contains(sent, text) {
+		if strings.Contains(sent, text) || time.Now().After(end) {
 			return sent
 		}
 	}
@@ -450,7 +450,9 @@ serve(Quiz())`), 0o600)
 	}
 	s = new(stage)
 	s.perform(t, Config{Player: fmt.Sprintf(`PYTHONPATH='%s' python3 -B -c 'from teahouse_worker import *; play(lambda p: Action(chat=p.game))'`, library)}, nil, func() {
-		s.await("chat quiz")
+		if sent := s.await("chat quiz"); !strings.Contains(sent, "chat quiz") {
+			t.Errorf("a Python player has sent %q", sent)
+		}
 	})
 	for _, other := range []string{"chess", "quiz listed"} { // another game, and one that lists all its moves
 		if _, err := new(stage).perform(t, Config{Player: command + other}, nil, func() {}); err == nil || !strings.Contains(err.Error(), "name a player script instead") {
