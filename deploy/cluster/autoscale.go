@@ -78,7 +78,7 @@ func (s *Supervisor) autoscale(ctx context.Context) {
 	a.say("all %d nodes have started, and %d to %d will run, as the players need; admin members shows the number wanted",
 		len(s.ofRole(roleNode)), s.cfg.Autoscale.Min, s.cfg.Autoscale.Max)
 	for said := ""; retry.Sleep(ctx, autoscaleEvery); {
-		err := a.step(ctx)
+		err := s.lockSize(ctx, func() error { return a.step(ctx) })
 		if err == nil || ctx.Err() != nil {
 			said = ""
 			continue
@@ -88,6 +88,17 @@ func (s *Supervisor) autoscale(ctx context.Context) {
 			a.say("%s", said)
 		}
 		retry.Sleep(ctx, restartWithin)
+	}
+}
+
+// lockSize runs do while nobody else changes the number of nodes. It returns without that if ctx ends first.
+func (s *Supervisor) lockSize(ctx context.Context, do func() error) error {
+	select {
+	case s.resizing <- struct{}{}:
+		defer func() { <-s.resizing }()
+		return do()
+	case <-ctx.Done():
+		return ctx.Err()
 	}
 }
 

@@ -1,6 +1,11 @@
 package cluster
 
 import (
+	"context"
+	"errors"
+	"net/http"
+	"net/http/httptest"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -116,6 +121,136 @@ func TestAutoscalerExplains(t *testing.T) {
 	for reason, want := range map[string]string{"recent": "the cluster wants 5; the players need 1.1 nodes", "measuring": "the cluster wants 5"} {
 		if got := (Range{3, 6}).explain(&operator.Wanted{Count: 5, Reason: reason, Why: "it falls once", Seated: 1.1}); got != want {
 			t.Errorf("%s: %q", reason, got)
+		}
+	}
+}
+
+// autoscaled returns a fake cluster with an autoscaler's settings, and a client for it.
+func autoscaled(t *testing.T, limits Range) (fake, *Client) {
+	f := newFake(t, Config{Autoscale: limits})
+	go f.control.serve()
+	f.startAll()
+	c, err := Open(f.cfg.State)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return f, c
+}
+
+func TestRolloutPausesTheAutoscaler(t *testing.T) {
+	t.Parallel()
+	f, c := autoscaled(t, Range{3, 5})
+	if err := f.Kill("gateway-1", syscall.SIGKILL); err != nil {
+		t.Fatal(err)
+	}
+	rollout, end := context.WithCancel(t.Context())
+	defer end()
+	var said []string
+	state, err := c.fixSize(rollout, func(what string) { said = append(said, what) })
+	if err != nil || len(state.Processes) != len(f.State().Processes) || len(said) != 1 {
+		t.Fatalf("%v, with %+v, after %q", err, state.Processes, said)
+	}
+
+	// Neither a step nor a second rollout begins.
+	brief, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond)
+	defer cancel()
+	stepped := errors.New("the autoscaler has taken a step")
+	step := func() error { return stepped }
+	if err := f.lockSize(brief, step); !errors.Is(err, context.DeadlineExceeded) {
+		t.Errorf("during a rollout: %v", err)
+	}
+	if _, err := c.fixSize(brief, func(string) {}); err == nil {
+		t.Error("a second rollout has begun")
+	}
+
+	end()
+	for range 2 {
+		if err := f.lockSize(t.Context(), step); err != stepped {
+			t.Errorf("after the rollout: %v", err)
+		}
+	}
+}
+
+func TestRolloutWaitsForAStoppingNode(t *testing.T) {
+	t.Parallel()
+	f, c := autoscaled(t, Range{3, 5})
+	exit := f.pipe("node-4.hold")
+	if _, err := f.Add(t.Context(), 1, ""); err != nil {
+		t.Fatal(err)
+	}
+	if err := f.Kill("node-4", syscall.SIGTERM); err != nil {
+		t.Fatal(err)
+	}
+	state, err := c.fixSize(t.Context(), func(what string) {
+		if what == "node-4 is shutting down" {
+			exit()
+		}
+	})
+	isDown := func(p Process) bool { return p.Name == "node-4" && p.PID == 0 }
+	if err != nil || !slices.ContainsFunc(state.Processes, isDown) {
+		t.Errorf("%v: %+v", err, state.Processes)
+	}
+}
+
+func TestRolloutWithoutAnAutoscalerPausesNothing(t *testing.T) {
+	t.Parallel()
+	f, c := autoscaled(t, Range{})
+	state, err := c.fixSize(t.Context(), func(what string) { t.Error(what) })
+	if err != nil || len(state.Processes) != len(f.State().Processes) {
+		t.Errorf("%v: %+v", err, state.Processes)
+	}
+}
+
+func TestRolloutNeedsThePauseUnlessTheSupervisorLacksIt(t *testing.T) {
+	for status, proceeds := range map[int]bool{http.StatusNotFound: true, http.StatusUnauthorized: false} {
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(status) }))
+		c := Client{address: server.Listener.Addr().String(), http: server.Client()}
+		if err := c.pauseAutoscaler(t.Context()); (err == nil) != proceeds {
+			t.Errorf("status %d: %v", status, err)
+		}
+		server.Close()
+		if err := c.pauseAutoscaler(t.Context()); err == nil {
+			t.Error("a supervisor that has ended counts as paused")
+		}
+	}
+}
+
+func TestRolloutOmitsFormerMembers(t *testing.T) {
+	state := State{Processes: []Process{
+		{Name: "running", Role: roleNode, PID: 1}, {Name: "crashed", Role: roleNode}, {Name: "stopped", Role: roleNode},
+		{Name: "evicted", Role: roleNode}, {Name: "joining", Role: roleNode, PID: 2}, {Name: "gateway", Role: roleGateway},
+	}}
+	members := []host.MemberStatus{{Node: "running"}, {Node: "crashed"}, {Node: "stopped", Spared: true}}
+	var names []string
+	for _, p := range state.withoutSpared(map[string]host.Status{"running": {Members: members}}).Processes {
+		names = append(names, p.Name)
+	}
+	if got := strings.Join(names, " "); got != "running crashed joining gateway" {
+		t.Errorf("a rollout restarts %s", got)
+	}
+}
+
+func TestOnlyABrokenNodeOfTheRolloutStopsIt(t *testing.T) {
+	t.Parallel()
+	f, c := autoscaled(t, Range{3, 5})
+	if err := f.Kill("node-3", syscall.SIGKILL); err != nil {
+		t.Fatal(err)
+	}
+	f.is("node-3", down)
+	for name, blames := range map[string]bool{"node-3": true, "node-1": false} {
+		ctx, cancel := context.WithCancel(t.Context())
+		err := c.awaitRecovery(ctx, []string{name}, func(string) { cancel() }) // fake nodes never become healthy
+		cancel()
+		if err == nil || strings.Contains(err.Error(), needsOtherBuild) != blames {
+			t.Errorf("a rollout of %s: %v", name, err)
+		}
+	}
+}
+
+func TestDashboardKnowsOfTheAutoscaler(t *testing.T) {
+	for limits, want := range map[Range]bool{{}: false, {3, 5}: true} {
+		if got := newFake(t, Config{Autoscale: limits}).ofRole(roleGateway)[0].spec.Autoscales; got != want {
+			t.Errorf("--autoscale %q: %v", limits, got)
 		}
 	}
 }

@@ -42,6 +42,7 @@ func newControl(s *Supervisor) (*control, error) {
 	mux.HandleFunc("POST /start", c.start)
 	mux.HandleFunc("POST /wipe", c.wipe)
 	mux.HandleFunc("POST /add", c.add)
+	mux.HandleFunc("POST /pause", c.pause)
 	mux.HandleFunc("POST /release", c.release)
 	mux.HandleFunc("POST /max-level", c.maxLevel)
 	mux.HandleFunc("POST /probe", c.probe)
@@ -113,6 +114,18 @@ func (c *control) add(w http.ResponseWriter, r *http.Request) {
 	}
 	w.Header().Set("Content-Type", "application/json")
 	json.NewEncoder(w).Encode(names)
+}
+
+// pause answers once the autoscaler has finished its step, and keeps it from the next until the client closes the response. So a client
+// that dies cannot leave it paused.
+func (c *control) pause(w http.ResponseWriter, r *http.Request) {
+	_ = c.sup.lockSize(r.Context(), func() error { // it fails only if the client has gone
+		if err := http.NewResponseController(w).Flush(); err != nil {
+			return err
+		}
+		<-r.Context().Done()
+		return nil
+	})
 }
 
 func (c *control) release(w http.ResponseWriter, r *http.Request) {
@@ -269,6 +282,26 @@ func (c *Client) Start(ctx context.Context, name string) error {
 	return err
 }
 
+// pauseAutoscaler waits until the autoscaler has finished its step. The autoscaler then starts and stops no node until ctx ends.
+func (c *Client) pauseAutoscaler(ctx context.Context) error {
+	ctx, giveUp := context.WithCancel(ctx)
+	limit := time.AfterFunc(2*readyTimeout, giveUp)
+	defer limit.Stop()
+	req, err := c.request(ctx, http.MethodPost, "/pause", nil)
+	if err != nil {
+		return err
+	}
+	resp, err := c.http.Do(req)
+	if err != nil {
+		return fmt.Errorf("cannot pause the autoscaler: %w", err)
+	}
+	context.AfterFunc(ctx, func() { resp.Body.Close() })
+	if resp.StatusCode != http.StatusOK && resp.StatusCode != http.StatusNotFound { // a supervisor of release 0.10.0 cannot pause
+		return fmt.Errorf("cannot pause the autoscaler: %s", resp.Status)
+	}
+	return nil
+}
+
 // SetMaxLevel sets the highest cluster level that a node can run at, from its next start on, as if another
 // build was installed. For tests.
 func (c *Client) SetMaxLevel(ctx context.Context, name string, level uint32) error {
@@ -323,14 +356,22 @@ func (c *Client) doWhileAlive(ctx context.Context, path string, form url.Values)
 	return c.send(ctx, http.MethodPost, path, form)
 }
 
-func (c *Client) send(ctx context.Context, method, path string, form url.Values) ([]byte, error) {
-	ctx, classify := httpcall.TrackMethod(ctx, method)
+func (c *Client) request(ctx context.Context, method, path string, form url.Values) (*http.Request, error) {
 	req, err := http.NewRequestWithContext(ctx, method, "http://"+c.address+path, bytes.NewBufferString(form.Encode()))
 	if err != nil {
 		return nil, err
 	}
 	req.Header.Set("Authorization", "Bearer "+c.token)
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	return req, nil
+}
+
+func (c *Client) send(ctx context.Context, method, path string, form url.Values) ([]byte, error) {
+	ctx, classify := httpcall.TrackMethod(ctx, method)
+	req, err := c.request(ctx, method, path, form)
+	if err != nil {
+		return nil, err
+	}
 	resp, err := c.http.Do(req)
 	if err != nil {
 		return nil, fmt.Errorf("the supervisor is unreachable: %w", classify(err))

@@ -18,7 +18,12 @@ import (
 )
 
 // playground lets a gateway's dashboard kill and start nodes, and no other process. It is a dashboard.Demo.
-type playground struct{ state string } // the state file
+type playground struct {
+	state      string // the state file
+	autoscales bool
+}
+
+func (p playground) Autoscales() bool { return p.autoscales }
 
 func (p playground) node(ctx context.Context, name string) (*Client, error) {
 	client, err := Open(p.state)

@@ -129,8 +129,8 @@ func unhealthy(statuses map[string]host.Status) string {
 	if len(groups) < want {
 		return fmt.Sprintf("%d of %d groups are running", len(groups), want)
 	}
-	for name, status := range statuses {
-		for _, g := range status.Replicas {
+	for _, name := range slices.Sorted(maps.Keys(statuses)) { // in order, so that a wait does not print one problem after another
+		for _, g := range statuses[name].Replicas {
 			leader, ok := leaders[g.Group]
 			switch {
 			case !ok:

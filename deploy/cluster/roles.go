@@ -76,6 +76,7 @@ type roleSpec struct {
 	Share                     bool           // the gateways share Listen
 	Admin                     string         `json:",omitempty"` // a gateway's previous admin address
 	State                     string         `json:",omitempty"` // the state file, for a gateway whose dashboard may kill nodes as a demo
+	Autoscales                bool           `json:",omitempty"` // the cluster sets its own size, so that dashboard cannot add nodes
 	Flags                     []string       // more flags of a gateway
 	Drain                     time.Duration  // how long a stopping gateway keeps serving its clients
 	Engine                    string         // a gateway's I/O engine: epoll or std
@@ -173,6 +174,7 @@ func (s *Supervisor) specs() ([]roleSpec, error) {
 	for i := range specs {
 		if specs[i] = s.complete(specs[i]); specs[i].Role == roleGateway && s.cfg.Hosts == nil { // a gateway on a separate host cannot reach the supervisor
 			specs[i].State = s.cfg.State
+			specs[i].Autoscales = s.cfg.Autoscale != Range{}
 		}
 	}
 	return specs, nil
@@ -544,7 +546,7 @@ func (r roleSpec) runGateway(ctx context.Context, logger *slog.Logger, ready fun
 		cfg.Admin.Listen = net.JoinHostPort(host, "0") // an admin port in r.Flags applies only to the first gateway
 	}
 	if cfg.Admin.Play = playURL(r.Listen); r.State != "" {
-		cfg.Admin.Demo = playground{r.State}
+		cfg.Admin.Demo = playground{r.State, r.Autoscales}
 	}
 	page := r.page()
 	page.Pprof = cfg.Status.Pprof

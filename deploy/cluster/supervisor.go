@@ -56,6 +56,7 @@ type Supervisor struct {
 	lock        *os.File // shared lock on the data directory, which every child takes too; see reap
 	ports       daemon.Ports
 	stop        context.CancelFunc
+	resizing    chan struct{} // a lock, which each step of the autoscaler holds, and a client that pauses it
 
 	redis redisstore.Config // URL and PasswordFile for the nodes
 
@@ -86,7 +87,7 @@ func New(cfg Config) (*Supervisor, error) {
 		// address, and the reaper would remove the new state file in place of the old one.
 		awaitFolder(old.Data, 2*stopGrace)
 	}
-	s := &Supervisor{cfg: cfg, data: cfg.Data, registry: cfg.Registry, ending: make(chan struct{})}
+	s := &Supervisor{cfg: cfg, data: cfg.Data, registry: cfg.Registry, ending: make(chan struct{}), resizing: make(chan struct{}, 1)}
 	if s.data == "" {
 		s.data, s.removeData, err = durable.TempDir("data")
 		if err != nil {

@@ -58,8 +58,12 @@ func (s *Supervisor) install(ctx context.Context, file string) error {
 // It also fails if, after all restarts, a correspondence match is paused that was not before.
 //
 // If the release lacks the game version of a live table, it waits for that table after the first node. With a single node, it refuses.
+//
+// An autoscaler pauses meanwhile, and the nodes that the cluster does without stay down.
 func (c *Client) Upgrade(ctx context.Context, binary string, say func(string)) error {
-	state, err := c.State(ctx)
+	ctx, resumeAutoscaler := context.WithCancel(ctx)
+	defer resumeAutoscaler()
+	state, err := c.fixSize(ctx, say)
 	if err != nil {
 		return err
 	}
@@ -106,6 +110,39 @@ func (c *Client) Upgrade(ctx context.Context, binary string, say func(string)) e
 		return err
 	}
 	return c.awaitResumed(ctx)
+}
+
+// fixSize keeps an autoscaler from changing the nodes until ctx ends, and returns the state with the processes that a rollout restarts.
+func (c *Client) fixSize(ctx context.Context, say func(string)) (State, error) {
+	state, err := c.State(ctx)
+	if err != nil || state.Autoscale == (Range{}) {
+		return state, err
+	}
+	say("pausing the autoscaler until the upgrade ends")
+	if err := c.pauseAutoscaler(ctx); err != nil {
+		return state, err
+	}
+	err = c.awaitStep(ctx, recoverWithin, say, func(_ context.Context, now State) (string, error) {
+		state = now
+		for _, p := range now.Processes {
+			if p.Role == roleNode && p.Ending {
+				return p.Name + " is " + p.Absence(), nil
+			}
+		}
+		return "", nil
+	})
+	if err != nil {
+		return state, err
+	}
+	return state.withoutSpared(state.Statuses(ctx)), nil
+}
+
+// withoutSpared omits the nodes that are down and that the cluster does without.
+func (s State) withoutSpared(statuses map[string]host.Status) State {
+	s.Processes = slices.DeleteFunc(slices.Clone(s.Processes), func(p Process) bool {
+		return p.Role == roleNode && p.PID == 0 && spared(p.Name, statuses)
+	})
+	return s
 }
 
 // pausedGames returns games if any match is paused.
@@ -201,7 +238,7 @@ func (c *Client) upgradeNodes(ctx context.Context, state State, nodes []string, 
 		if broken[name] != "" {
 			continue
 		}
-		if err := c.awaitRecovery(ctx, say); err != nil {
+		if err := c.awaitRecovery(ctx, nodes, say); err != nil {
 			return err
 		}
 		if lacking[name] == "" {
@@ -213,7 +250,7 @@ func (c *Client) upgradeNodes(ctx context.Context, state State, nodes []string, 
 			return err
 		}
 	}
-	if err := c.awaitRecovery(ctx, say); err != nil {
+	if err := c.awaitRecovery(ctx, nodes, say); err != nil {
 		return err
 	}
 	return c.awaitWithdrawn(ctx, gamesWithin, say) // no node is left to play such tables to their end
@@ -232,10 +269,12 @@ func (s State) brokenNodes(ctx context.Context) map[string]string {
 	return broken
 }
 
-// awaitRecovery waits until the cluster is healthy. A broken node fails it at once.
-func (c *Client) awaitRecovery(ctx context.Context, say func(string)) error {
+// awaitRecovery waits until the cluster is healthy. It fails at once if one of nodes is broken.
+func (c *Client) awaitRecovery(ctx context.Context, nodes []string, say func(string)) error {
 	return c.awaitStep(ctx, recoverWithin, say, func(ctx context.Context, state State) (string, error) {
-		if broken := state.brokenNodes(ctx); len(broken) > 0 {
+		broken := state.brokenNodes(ctx)
+		maps.DeleteFunc(broken, func(name, _ string) bool { return !slices.Contains(nodes, name) })
+		if len(broken) > 0 {
 			return "", errors.New(strings.Join(slices.Sorted(maps.Values(broken)), "; "))
 		}
 		return state.Unhealthy(ctx), nil

@@ -18,7 +18,8 @@ func drainCommand(state *string) *cobra.Command {
 		Use: "drain NODE", Short: "Drain a node, stop its process and delete its data, with no downtime", Args: cobra.ExactArgs(1),
 		Long: `Moves a node's replicas to the other nodes. Once empty, the node leaves the cluster, its process exits and its data is deleted.
 The drain is rejected if too few nodes would remain for three replicas of every shard, unless --shrink is set, or to carry the seated
-players, unless --force is set. For nodes on other machines, use "local admin drain".`,
+players, unless --force is set. With --autoscale, a new node replaces it if the cluster wants as many.
+For nodes on other machines, use "local admin drain".`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			client, err := cluster.Open(*state)
 			if err != nil {

@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -225,4 +226,24 @@ func TestRollingUpgrade(t *testing.T) {
 	if sum := crowd.audited(t); sum.Disconnects != 0 {
 		t.Errorf("%d disconnects", sum.Disconnects)
 	}
+}
+
+// TestUpgradeUnderAutoscaling upgrades a cluster that is shrinking. The node that the autoscaler has stopped stays down, the others
+// restart, and the cluster then shrinks further.
+func TestUpgradeUnderAutoscaling(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	c := start(t, cluster.Config{Nodes: 5, Autoscale: cluster.Range{Min: 3, Max: 5}, ShrinkAfter: 5 * time.Second})
+	runs := func(name string) bool {
+		state, err := c.State(t.Context())
+		must(t, err)
+		return slices.ContainsFunc(state.Processes, func(p cluster.Process) bool { return p.Name == name && p.PID != 0 })
+	}
+	eventually(t, "node-5 to stop", func() bool { return !runs("node-5") })
+	var said strings.Builder
+	must(t, c.Upgrade(t.Context(), "", func(what string) { said.WriteString(what + "\n") }))
+	if strings.Contains(said.String(), "node-5 restarted") || !strings.Contains(said.String(), "node-3 restarted") {
+		t.Error(said.String())
+	}
+	eventually(t, "node-4 to stop", func() bool { return !runs("node-4") })
 }

@@ -61,6 +61,7 @@ type Demo interface {
 	Start(ctx context.Context, name string) error
 	Add(ctx context.Context) (name string, err error)
 	Drain(ctx context.Context, name string) error
+	Autoscales() bool // the cluster sets its own size, so Add would fail
 }
 
 // Config is what a Board needs.

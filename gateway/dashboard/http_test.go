@@ -34,6 +34,7 @@ func (d playground) Kill(_ context.Context, name string) (time.Time, error) {
 func (d playground) Start(context.Context, string) error { return errors.New("no such process") }
 func (d playground) Drain(context.Context, string) error { return nil }
 func (d playground) Add(context.Context) (string, error) { return "node-4", nil }
+func (d playground) Autoscales() bool                    { return true }
 
 const token = "0123456789abcdef"
 
@@ -236,6 +237,9 @@ func TestDoors(t *testing.T) {
 	}
 	if resp := ask("POST", admin.Prefix+"demo/start", `{"name":"node-9"}`); resp.StatusCode == 200 {
 		t.Error("what failed is said to be done")
+	}
+	if !b.View().Autoscales {
+		t.Error("the page would offer to add a node to a cluster that sets its own size")
 	}
 	_, ask = serve(t, nil)
 	if resp := ask("POST", kill, `{"name":"node-2"}`); resp.StatusCode != 404 {

@@ -46,6 +46,8 @@ type View struct {
 	Full []string `json:"full,omitempty"` // one sentence for each resource that no node has to spare
 
 	Wanted *operator.Wanted `json:"nodes_wanted,omitempty"` // nil = not known
+
+	Autoscales bool `json:"autoscales,omitempty"` // the demo cluster sets its own size, so no node can be added
 }
 
 // Gateway describes one gateway of the cluster.
@@ -143,7 +145,8 @@ func (b *Board) View() View {
 	contacts = slices.DeleteFunc(contacts, func(c link.Contact) bool { return !c.Linked && b.story.exits[c.Name] == upstream.Left })
 	return View{
 		Gateway: b.cfg.Gateway, Most: own.Most, Play: b.cfg.Play, Demo: b.cfg.Demo != nil, Hold: b.placed.GetHold(), Next: b.placed.GetNext(),
-		Gateways: b.gatewaysLocked(contacts), Nodes: b.nodesLocked(contacts), Events: b.story.newest(), Queues: append([]Queue{}, b.queues...),
+		Autoscales: b.cfg.Demo != nil && b.cfg.Demo.Autoscales(),
+		Gateways:   b.gatewaysLocked(contacts), Nodes: b.nodesLocked(contacts), Events: b.story.newest(), Queues: append([]Queue{}, b.queues...),
 		Tables: b.tablesLocked(false), Matches: b.tablesLocked(true), Full: b.recentLocked().GetFull(),
 		Wanted: operator.WantedOf(b.recentLocked().GetWanted()),
 	}

@@ -88,7 +88,7 @@
 
   /** command does what was typed behind a colon, as the buttons do. */
   async function command(): Promise<void> {
-    const asked = read(filter, tabs, view?.demo ?? false);
+    const asked = read(filter, tabs, view);
     if (!asked) return refuse(t("noCommand"));
     if ("page" in asked) {
       location.hash = asked.page;
@@ -208,7 +208,7 @@
         {#each mistaken.candidates as p (p.player)}<a class="button small" href={playerPage(p.player)} onclick={closeCommand}><bdi>{p.name}</bdi> ({p.player})</a>{/each}
       </p>
     {/if}
-    <p>{t("commands", { all: verbs(view?.demo ?? false).join(" · ") })}</p>
+    <p>{t("commands", { all: verbs(view).join(" · ") })}</p>
   </div>
 {/if}
 {#if readOnly && view && ["tables", "players", "reports", "clips", "notices", "chat"].includes(tab)}<p class="note">{t("readOnlySays")}</p>{/if}

@@ -1,6 +1,7 @@
 <!-- Gateways, their links, and the nodes with a cell for each group. -->
 <script lang="ts">
   import Cells from "./Cells.svelte";
+  import { verbs } from "./command";
   import Hold from "./Hold.svelte";
   import type { Live } from "./live.svelte";
   import type { Node, View } from "./types";
@@ -51,7 +52,7 @@
     <h2 id="cluster">{t("cluster")}</h2>
     <small>{t("clusterSays", { n: view.nodes.length, shards: t("shards", { n: Math.max(0, shards) }) })}</small>
     {#if view.hold}<span class="tag">{t("held")}</span>{:else if view.next}<small>{t("next", { next: view.next })}</small>{/if}
-    {#if view.demo && acts}
+    {#if acts && verbs(view).includes("add")}
       <span class="right"><button class="button small" disabled={busy[""]} onclick={() => act("", "add")}>{busy[""] ? t("adding") : t("addNode")}</button></span>
     {/if}
   </header>

@@ -7,7 +7,7 @@ test.each([
   [":Audit", { page: "audit" }],
   [":audit log", undefined],
   [":kill node-1", undefined],
-])("%s", (text, want) => expect(read(text, ["audit"], false)).toEqual(want));
+])("%s", (text, want) => expect(read(text, ["audit"], { demo: false })).toEqual(want));
 
 test("a name means a player only if it is the whole name of one", () => {
   const found = ["Alice", "Alicia", "Bob", "bob", "1", "0"].map((name, i) => ({ player: String(i + 1), name, account: false, banned: false }));

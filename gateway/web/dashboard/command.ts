@@ -1,5 +1,6 @@
 // What is typed behind a colon: the name of a page, or something to do with a node or a player.
 import type { Match } from "./moderation";
+import type { View } from "./types";
 
 export const onNodes = ["drain", "undrain"] as const;
 export const onPlayers = ["kick", "ban", "unban", "mute", "unmute", "reset"] as const;
@@ -8,15 +9,21 @@ export const forShow = ["kill", "start", "add"] as const;
 
 export type Verb = (typeof onNodes)[number] | (typeof onPlayers)[number] | (typeof forShow)[number];
 
-export const verbs = (demo: boolean): Verb[] => [...onNodes, ...onPlayers, ...(demo ? forShow : [])];
+type Cluster = Pick<View, "demo" | "autoscales">;
+
+/** verbs returns what can be done to a cluster. One that sets its own size takes no further node. */
+export function verbs(cluster?: Cluster): Verb[] {
+  const shown = forShow.filter((verb) => cluster?.demo && !(verb === "add" && cluster.autoscales));
+  return [...onNodes, ...onPlayers, ...shown];
+}
 
 /** read returns what a text asks for; undefined = nothing that there is. */
-export function read<Page extends string>(text: string, pages: readonly Page[], demo: boolean): { page: Page } | { verb: Verb; of: string } | undefined {
+export function read<Page extends string>(text: string, pages: readonly Page[], cluster?: Cluster): { page: Page } | { verb: Verb; of: string } | undefined {
   const [first = "", ...rest] = text.normalize().replace(/^:/, "").trim().split(/\s+/);
   const [word, of] = [first.toLowerCase(), rest.join(" ")];
   const page = pages.find((p) => p === word);
   if (page && !of) return { page };
-  const verb = verbs(demo).find((v) => v === word);
+  const verb = verbs(cluster).find((v) => v === word);
   if (!verb || (verb === "add" && of)) return undefined;
   return { verb, of };
 }

@@ -33,9 +33,11 @@ test("both languages fill in the same", () => {
 
 test("a command is read whole or not at all", () => {
   const pages = ["nodes", "audit"] as const;
-  expect(read(":nodes", pages, false)).toEqual({ page: "nodes" });
-  expect(read(": drain  node-2 ", pages, false)).toEqual({ verb: "drain", of: "node-2" });
-  expect(read(":kill node-2", pages, true)).toEqual({ verb: "kill", of: "node-2" });
-  expect(read(":add", pages, true)).toEqual({ verb: "add", of: "" });
-  for (const text of [":", ":kill node-2", ":add", ":nodes now", ":constructor x"]) expect(read(text, pages, false), text).toBeUndefined();
+  expect(read(":nodes", pages, { demo: false })).toEqual({ page: "nodes" });
+  expect(read(": drain  node-2 ", pages, { demo: false })).toEqual({ verb: "drain", of: "node-2" });
+  expect(read(":kill node-2", pages, { demo: true })).toEqual({ verb: "kill", of: "node-2" });
+  expect(read(":add", pages, { demo: true })).toEqual({ verb: "add", of: "" });
+  expect(read(":add", pages, { demo: true, autoscales: true })).toBeUndefined();
+  expect(read(":kill node-2", pages, { demo: true, autoscales: true })).toEqual({ verb: "kill", of: "node-2" });
+  for (const text of [":", ":kill node-2", ":add", ":nodes now", ":constructor x"]) expect(read(text, pages, { demo: false }), text).toBeUndefined();
 });

@@ -20,6 +20,7 @@ export interface View {
   most: number;
   play?: string;
   demo: boolean;
+  autoscales?: boolean;
   hold: boolean;
   next: string;
   gateways: { name: string; clients: number; down: string; silent_ms: number; drained: boolean }[];
