@@ -143,6 +143,14 @@ func (v *revoked) reason(player, family uint64) string {
 	return v.list.Reason(player, family)
 }
 
+// RolledBack drops the copy of the revoked logins, whose numbers the cluster will issue again. The next poll fetches the whole list.
+func (h *Hub) RolledBack() {
+	v := &h.revoked
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	v.list, v.heard = token.Revocations{}, 0
+}
+
 // askRevoked polls the coordinator for revocations and the maintenance time, if a poll is due and could change anything.
 func (h *Hub) askRevoked(now time.Time) {
 	h.mu.RLock()

@@ -283,6 +283,19 @@ func TestIdleGatewayForgetsRevocations(t *testing.T) {
 	}
 }
 
+func TestRollbackFetchesAllRevocationsAgain(t *testing.T) {
+	d, client := newStepped(t)
+	c := client().login(1, 11)
+	c.sweep(askRevokedEvery)
+	c.news(0, false, &linkpb.Revocation{Number: 40, Player: 2, Family: 22, LastsMs: 1 << 30})
+	d.hub.RolledBack()
+	c.sweep(askRevokedEvery)
+	c.news(0, false, &linkpb.Revocation{Number: 4, Player: 3, Family: 33, LastsMs: 1 << 30})
+	if undone, made := d.hub.RevocationReason(2, 22), d.hub.RevocationReason(3, 33); undone != "" || made == "" {
+		t.Errorf("the undone revocation is %q, and the new one %q", undone, made)
+	}
+}
+
 func TestBanIsNamedBeforeTheGatewayHearsOfIt(t *testing.T) {
 	d, client := newStepped(t)
 	c := client().login(7, 5)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -162,6 +163,8 @@ type fakeSink struct {
 	waiting chan game.GroupID
 	moving  chan game.GroupID
 	members chan struct{}
+
+	rollbacks atomic.Int32
 }
 
 func (s *fakeSink) Push(p *linkpb.Push)        { s.pushes <- p }
@@ -169,6 +172,7 @@ func (s *fakeSink) Led(group game.GroupID)     { s.led <- group }
 func (s *fakeSink) Waiting(group game.GroupID) { s.waiting <- group }
 func (s *fakeSink) Moving(group game.GroupID)  { s.moving <- group }
 func (s *fakeSink) Members()                   { s.members <- struct{}{} }
+func (s *fakeSink) RolledBack()                { s.rollbacks.Add(1) }
 
 // rig is a running Upstream with a fake registry and a fake Sink.
 type rig struct {
@@ -182,9 +186,12 @@ type rig struct {
 func newRig(t *testing.T, change func(*Config)) *rig {
 	t.Helper()
 	r := &rig{
-		t:    t,
-		sink: &fakeSink{make(chan *linkpb.Push, 64), make(chan game.GroupID, 64), make(chan game.GroupID, 64), make(chan game.GroupID, 64), make(chan struct{}, 64)},
-		reg:  &fakeRegistry{make(chan registry.Snapshot)},
+		t: t,
+		sink: &fakeSink{
+			pushes: make(chan *linkpb.Push, 64), led: make(chan game.GroupID, 64), waiting: make(chan game.GroupID, 64),
+			moving: make(chan game.GroupID, 64), members: make(chan struct{}, 64),
+		},
+		reg: &fakeRegistry{make(chan registry.Snapshot)},
 	}
 	cfg := Config{Link: linkConfig(r.t, "gateway-1", peer.RoleGateway), Registry: r.reg}
 	if change != nil {

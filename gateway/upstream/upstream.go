@@ -90,6 +90,8 @@ type Sink interface {
 	Moving(group game.GroupID)
 	// Members means that a new member list is in force.
 	Members()
+	// RolledBack means that the cluster runs on an older copy of its data, so what it has said before may no longer hold.
+	RolledBack()
 }
 
 // Upstream holds all links of a gateway. Its methods may be called from any goroutine.
@@ -113,6 +115,7 @@ type Upstream struct {
 	mu         sync.Mutex
 	dispatcher *Dispatcher               // guarded by mu
 	steadiness steadiness                // guarded by mu
+	rollback   *rollback                 // guarded by mu
 	shown      map[string]string         // guarded by mu; link addresses by node, as the registry shows them
 	unlisted   map[string]string         // guarded by mu; the last addresses of nodes that the registry no longer lists
 	known      map[string]string         // guarded by mu; addresses to keep links to: the registry's nodes, plus the members that it lacks
@@ -151,6 +154,7 @@ func New(cfg Config, sink Sink) (*Upstream, error) {
 	}
 	u := &Upstream{cfg: cfg, sink: sink, contacts: new(link.Contacts), known: make(map[string]string), attempts: make(map[attempt]*tracing.Span), begun: make(chan struct{})}
 	u.steadiness.nodes = make(map[string]*linkHistory)
+	u.rollback = newRollback()
 	u.begin = sync.OnceFunc(func() { close(u.begun) })
 	cfg.Link.Contacts, cfg.Link.Level = u.contacts, versions.Levels().Max
 	u.dispatcher = NewDispatcher(links{u}, cfg.MaxParked, cfg.Timeout)
@@ -341,6 +345,7 @@ func (u *Upstream) linkDown(conn *link.Conn, _ error) {
 	u.lost++
 	u.journal.linkDown(time.Now(), conn.Peer().Name, conn.Stopping(), u.dispatcher.snapshot, u.dispatcher.Stats())
 	u.steadiness.linkDown(time.Now(), conn.Peer().Name)
+	u.rollback.linkDown(conn.Peer().Name)
 	u.dispatcher.LinkDown(conn.Peer().Name)
 }
 
@@ -349,52 +354,65 @@ func (u *Upstream) announced(conn *link.Conn, a *linkpb.Announce) {
 	u.news.Lock()
 	defer u.news.Unlock()
 	u.lock()
-	var led, moving bool
-	if a.Moving {
-		moving = u.dispatcher.Moving(conn.Peer().Name, a)
-		u.journal.moving(time.Now(), a)
-	} else {
-		group := game.GroupID(a.Group)
-		before := u.dispatcher.snapshot.Leader(group)
-		led = u.dispatcher.Announced(conn.Peer().Name, a)
-		switch now := u.dispatcher.snapshot.Leader(group); {
-		case led:
-			u.journal.led(time.Now(), group, now, u.dispatcher.Stats())
-		case before.Node != "" && now.Node == "":
-			u.journal.gone(time.Now(), group)
-		}
-	}
+	notify := u.announcedLocked(conn.Peer().Name, a)
 	u.unlock()
-	switch group := game.GroupID(a.Group); {
-	case led:
-		u.sink.Led(group)
-	case moving:
-		u.sink.Moving(group)
+	notify()
+}
+
+// announcedLocked applies an announcement, and returns the notification for the Sink. The caller holds mu.
+func (u *Upstream) announcedLocked(node string, a *linkpb.Announce) (notify func()) {
+	group := game.GroupID(a.Group)
+	if a.Moving {
+		u.journal.moving(time.Now(), a)
+		if u.dispatcher.Moving(node, a) {
+			return func() { u.sink.Moving(group) }
+		}
+		return func() {}
 	}
+	before := u.dispatcher.snapshot.Leader(group)
+	u.rollback.announced(time.Now(), node, a, before.Term)
+	led := u.dispatcher.Announced(node, a)
+	switch now := u.dispatcher.snapshot.Leader(group); {
+	case led:
+		u.journal.led(time.Now(), group, now, u.dispatcher.Stats())
+		return func() { u.sink.Led(group) }
+	case before.Node != "" && now.Node == "":
+		u.journal.gone(time.Now(), group)
+	}
+	return func() {}
 }
 
 func (u *Upstream) memberList(conn *link.Conn, list *linkpb.Members) {
 	u.deliver(conn)
 	u.lock()
-	changed, ended, err := u.dispatcher.Members(list)
-	if changed {
-		u.changes++
-		u.journal.listed(time.Now(), list.Members, u.dispatcher.Stats())
-		u.linkLocked()
-		if cache, ok := u.cfg.Registry.(interface{ SetMembers(names []string) }); ok {
-			cache.SetMembers(u.dispatcher.snapshot.Names())
-		}
-	}
+	notify := u.memberListLocked(conn.Peer().Name, list)
 	u.unlock()
+	notify()
+}
+
+// memberListLocked applies a member list, and returns the notification for the Sink. The caller holds mu.
+func (u *Upstream) memberListLocked(node string, list *linkpb.Members) (notify func()) {
+	changed, ended, err := u.dispatcher.Members(list)
 	if err != nil {
-		u.cfg.Logger.Error("member list refused", "node", conn.Peer().Name, "err", err)
+		delete(u.rollback.lists, node)
+		return func() { u.cfg.Logger.Error("member list refused", "node", node, "err", err) }
 	}
-	if changed {
+	u.rollback.listed(time.Now(), node, list, changed)
+	if !changed {
+		return func() {}
+	}
+	u.changes++
+	u.journal.listed(time.Now(), list.Members, u.dispatcher.Stats())
+	u.linkLocked()
+	if cache, ok := u.cfg.Registry.(interface{ SetMembers(names []string) }); ok {
+		cache.SetMembers(u.dispatcher.snapshot.Names())
+	}
+	return func() {
 		u.cfg.Link.Transport.Revoke(link.Revoked(list))
 		u.sink.Members()
-	}
-	for _, group := range ended { // a lost shard may have had tables; their clients reattach and learn that the tables are gone
-		u.sink.Led(group)
+		for _, group := range ended { // a lost shard may have had tables; their clients reattach and learn that the tables are gone
+			u.sink.Led(group)
+		}
 	}
 }
 
@@ -412,8 +430,12 @@ func (u *Upstream) expire(now time.Time) {
 	u.lock()
 	u.dispatcher.Expire(now)
 	u.checkLinksLocked(time.Now()) // after a pause, now is when the tick was due
+	recovered := u.recoverLocked(now)
 	waiting := u.dispatcher.Waiting(now)
 	u.unlock()
+	for _, notify := range recovered {
+		notify()
+	}
 	for _, group := range waiting {
 		u.sink.Waiting(group)
 	}

@@ -138,6 +138,19 @@ func (s *Snapshot) Down(node string) (_ *Snapshot, changed bool) {
 	return s.with(leaders, changed)
 }
 
+// WithoutTerm returns a snapshot that accepts a leader of the group in any term.
+func (s *Snapshot) WithoutTerm(group game.GroupID) *Snapshot {
+	next, _ := s.with(s.leaders.Forget(uint32(group)))
+	return next
+}
+
+// WithoutNumber returns a snapshot that accepts a member list with any number.
+func (s *Snapshot) WithoutNumber() *Snapshot {
+	next := *s
+	next.number = 0
+	return &next
+}
+
 // WithMembers returns the snapshot with a newer member list; an older one, or one without members,
 // changes nothing. It returns an error if no ring can be made of the list.
 func (s *Snapshot) WithMembers(list *linkpb.Members) (_ *Snapshot, changed bool, err error) {

@@ -9,7 +9,7 @@ import (
 // Route is the leader of a group, as far as known.
 type Route struct {
 	Node string // "" = not known now
-	Term uint64 // highest term seen; never forgotten
+	Term uint64 // highest term seen; only Forget lowers it
 }
 
 // Leaders is what one node or gateway knows about the leaders of all groups, collected from the
@@ -63,6 +63,9 @@ func (l Leaders) Down(node string) (Leaders, bool) {
 	}
 	return l, changed
 }
+
+// Forget clears a group's route and its term, for a cluster whose terms have gone back.
+func (l Leaders) Forget(group uint32) (Leaders, bool) { return l.with(group, Route{}, l.routes[group]) }
 
 // with is a copy of l with another route for group.
 func (l Leaders) with(group uint32, route, old Route) (Leaders, bool) {
