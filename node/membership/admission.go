@@ -208,7 +208,7 @@ func (n *Node) park(ctx context.Context, original string) error {
 }
 
 // Notes returns the names of the one-line files that a node keeps in its data directory.
-func Notes() []string { return []string{addressFile, copyFile, evictedFile, seenFile} }
+func Notes() []string { return []string{addressFile, copyFile, evictedFile, seenFile, zoneFile} }
 
 // readNote reads a one-line file of the data directory.
 func (n *Node) readNote(name string) (line string, exists bool, err error) {

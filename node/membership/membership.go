@@ -187,6 +187,10 @@ func (n *Node) Methods() service.Methods {
 				reply(refusal)
 				return
 			}
+			if change := zoneChange(req, n.coord.View().Members); change != nil {
+				n.coord.Tend(change, reply)
+				return
+			}
 			n.coord.Handle(from, req, n.explainJoin(req, reply))
 		},
 		link.MethodOffer:    func(from string, req *linkpb.Request, reply service.Reply) { reply(n.offered(from, req)) },

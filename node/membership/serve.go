@@ -107,6 +107,7 @@ func (n *Node) serve(asked context.Context, reg registry.Registry, self registry
 		run(n.roster.Run)
 		run(n.surveys)
 		run(n.recordReturn)
+		run(n.applyZone)
 		run(n.shareTables)
 		run(n.countNodes)
 		run(n.declareStalls)

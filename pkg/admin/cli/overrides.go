@@ -44,7 +44,7 @@ interrupted. This cannot be undone. For a shard whose nodes are gone, use "lost"
 func zoneCommand(t *target) *cobra.Command {
 	return changeCommand(t, &cobra.Command{
 		Use: "zone NODE ZONE", Short: "Set a node's zone, to spread replicas across failure domains", Args: cobra.ExactArgs(2),
-		Long: `A zone is a failure domain: a machine, a rack or a site. A node sets its zone with --zone when it joins; this command changes it later.
+		Long: `A zone is a failure domain: a machine, a rack or a site. This command overrides a node's --zone until the node starts with another one.
 Shards then move so that their replicas are in different zones. Use "none" as ZONE to clear it.`,
 	}, func(args []string) (*linkpb.Nodes, error) {
 		if args[1] == "none" {

@@ -2128,7 +2128,8 @@ type Join struct {
 	Versions      *Versions              `protobuf:"bytes,3,opt,name=versions,proto3" json:"versions,omitempty"` // the versions that the node's binary supports
 	Fresh         bool                   `protobuf:"varint,4,opt,name=fresh,proto3" json:"fresh,omitempty"`      // the disk holds no data of the cluster yet
 	Zone          string                 `protobuf:"bytes,5,opt,name=zone,proto3" json:"zone,omitempty"`
-	Rejoin        bool                   `protobuf:"varint,20,opt,name=rejoin,proto3" json:"rejoin,omitempty"` // the node returns from an eviction, so it must not replace a member of the same name
+	Rejoin        bool                   `protobuf:"varint,20,opt,name=rejoin,proto3" json:"rejoin,omitempty"`                              // the node returns from an eviction, so it must not replace a member of the same name
+	ZoneChanged   bool                   `protobuf:"varint,21,opt,name=zone_changed,json=zoneChanged,proto3" json:"zone_changed,omitempty"` // a member asks only that its zone be set. Release 0.10.0 ignores it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2201,6 +2202,13 @@ func (x *Join) GetZone() string {
 func (x *Join) GetRejoin() bool {
 	if x != nil {
 		return x.Rejoin
+	}
+	return false
+}
+
+func (x *Join) GetZoneChanged() bool {
+	if x != nil {
+		return x.ZoneChanged
 	}
 	return false
 }
@@ -8109,14 +8117,15 @@ const file_pkg_cluster_link_linkpb_cluster_proto_rawDesc = "" +
 	"\n" +
 	"slowest_ms\x18\a \x01(\x04R\tslowestMs\"\f\n" +
 	"\n" +
-	"YieldReply\"\xac\x01\n" +
+	"YieldReply\"\xcf\x01\n" +
 	"\x04Join\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06server\x18\x02 \x01(\tR\x06server\x126\n" +
 	"\bversions\x18\x03 \x01(\v2\x1a.teahouse.link.v1.VersionsR\bversions\x12\x14\n" +
 	"\x05fresh\x18\x04 \x01(\bR\x05fresh\x12\x12\n" +
 	"\x04zone\x18\x05 \x01(\tR\x04zone\x12\x16\n" +
-	"\x06rejoin\x18\x14 \x01(\bR\x06rejoin\"\v\n" +
+	"\x06rejoin\x18\x14 \x01(\bR\x06rejoin\x12!\n" +
+	"\fzone_changed\x18\x15 \x01(\bR\vzoneChanged\"\v\n" +
 	"\tJoinReply\":\n" +
 	"\x04Stop\x12\x18\n" +
 	"\amembers\x18\x01 \x01(\x04R\amembers\x12\x18\n" +
