@@ -9,7 +9,7 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 )
 
-const forceUsage = "proceed even if the other nodes cannot carry the seated players, whose moves then become slower"
+const forceUsage = "proceed even if the other nodes cannot carry the seated players, or a node is the last of its zone"
 
 func drainCommand(state *string) *cobra.Command {
 	var change linkpb.Nodes

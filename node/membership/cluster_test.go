@@ -58,6 +58,7 @@ type cluster struct {
 // machine is what a node keeps across restarts, and its latest process.
 type machine struct {
 	dir   string
+	zone  string
 	logs  vfs.FS
 	games []*linkpb.GameVersion
 
@@ -114,7 +115,7 @@ func (c *cluster) start(name string) {
 	disk := must(raftstore.Open(m.dir, raftstore.Config{Cluster: "test", Sync: true, FS: m.logs}))
 	m.Node = New(Config{
 		Usage: func() *linkpb.Usage { return nil },
-		Name:  name, Server: raftgroup.ServerID(name + "-" + disk.ID()), Data: m.dir, Disk: disk, Expect: c.founders, GiveUpAfter: evictAfter, ShrinkAfter: time.Minute,
+		Name:  name, Server: raftgroup.ServerID(name + "-" + disk.ID()), Zone: m.zone, Data: m.dir, Disk: disk, Expect: c.founders, GiveUpAfter: evictAfter, ShrinkAfter: time.Minute,
 		Levels: versions.Levels(), NewShard: m.newShard, Logger: discard,
 		Versions: func() *linkpb.Versions {
 			return &linkpb.Versions{MinLevel: versions.Levels().Min, MaxLevel: versions.Levels().Max, Games: m.games}

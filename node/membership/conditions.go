@@ -38,6 +38,9 @@ func (n *Node) Observe(c *problem.Conditions) {
 	}
 	n.load.observe(c)
 	n.stop.observe(c)
+	if lost := problem.LostZones(v.Members); lost != "" && n.ServesCoordinator() {
+		c.Add(problem.ZoneLost, "", "%s", lost)
+	}
 	if n.slow() {
 		c.Add(problem.DiskSlow, "", "writes to its disk keep stalling")
 	}

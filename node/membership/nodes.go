@@ -10,6 +10,7 @@ import (
 	"teahouse/node/coordinator/placement"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/runtime/service"
+	problem "teahouse/pkg/admin/health"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
@@ -179,7 +180,14 @@ func (n *Node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []st
 		return wirepb.Code_UNAVAILABLE, fmt.Sprintf("%d nodes would remain, leaving tables with %d replicas instead of %d: add a node first, or use --shrink", stay-1, stay-1, min(stay, plan.Replicas))
 	case slices.Contains(silent, m.Drain) && !m.Dead && m.Successor == "":
 		return wirepb.Code_UNAVAILABLE, m.Drain + " is unreachable: start it first, or use --dead if it will not come back"
-	case m.Force, m.Successor != "":
+	case m.Force:
+		return wirepb.Code_OK, ""
+	}
+	risk := problem.ZoneRisk(members, m.Drain)
+	if risk != "" && !m.Shrink && !slices.Contains(silent, m.Drain) {
+		return wirepb.Code_UNAVAILABLE, risk + "; add a node to that zone first, or use admin drain --force"
+	}
+	if m.Successor != "" {
 		return wirepb.Code_OK, ""
 	}
 	why := n.refuseOverload(m.Drain, members, silent)

@@ -8,17 +8,29 @@ import (
 const changingVoters = "updating the coordinator's replicas"
 
 // votes is how many members are to vote in the coordinator's group. Members that have failed or were replaced lower it from five,
-// but never below three.
+// but never below three. So do zones that are too uneven for five.
 func (p *planner) votes() int {
-	n := 0
-	for _, name := range p.stay {
-		n += truth(p.fit(name) || p.hosts(name) && !p.failed(name))
-	}
-	n = max(n, min(len(p.stay), 3))
+	able := slices.DeleteFunc(slices.Clone(p.stay), func(name string) bool { return !p.fit(name) && (!p.hosts(name) || p.failed(name)) })
+	n := max(len(able), min(len(p.stay), 3))
 	if 0 < p.Votes && p.Votes <= n {
 		return p.Votes
 	}
-	return Voters(n, len(p.Voters))
+	votes := Voters(n, len(p.Voters))
+	if votes > 3 && !p.survivesZone(able, votes) && p.survivesZone(able, 3) {
+		return 3
+	}
+	return votes
+}
+
+// survivesZone reports whether this many voters can be chosen from nodes so that no zone has a majority of them.
+func (p *planner) survivesZone(nodes []string, votes int) bool {
+	chosen, inZone := 0, make(map[string]int)
+	for _, name := range nodes {
+		zone := p.members[name].Zone
+		inZone[zone]++
+		chosen += truth(zone == "" || inZone[zone] <= votes/2)
+	}
+	return chosen >= votes
 }
 
 // vote keeps the coordinator's voters complete, one change at a time.

@@ -69,6 +69,9 @@ func degraded(n operator.Nodes) string {
 	if slices.ContainsFunc(n.Gateways, func(g operator.Gateway) bool { return gatewayTrouble(g) != "" }) {
 		all = append(all, "a gateway has a problem (see admin health)")
 	}
+	if n.LostZones != "" {
+		all = append(all, "the cluster "+n.LostZones)
+	}
 	if name := soleLeader(n); name != "" {
 		all = append(all, name+" leads every shard (if that lasts, see admin health)")
 	}

@@ -19,13 +19,14 @@ func drainCommand(t *target) *cobra.Command {
 	cmd := changeCommand(t, &cobra.Command{
 		Use: "drain NODE", Short: "Drain a node and remove it from the cluster, with no downtime", Args: cobra.ExactArgs(1),
 		Long: `Moves a node's replicas to the other nodes. Once empty, the node leaves the cluster and its process exits. The drain is rejected if
-too few nodes would remain for three replicas of every shard, unless --shrink is set, or to carry the seated players, unless --force is set.`,
+too few nodes would remain for three replicas of every shard, unless --shrink is set, or to carry the seated players, unless --force is set.
+The last node of a zone also needs --force, if fewer than three zones would remain.`,
 	}, func(args []string) (*linkpb.Nodes, error) {
 		return &linkpb.Nodes{Drain: args[0], Shrink: shrink, Dead: dead, Force: force}, nil
 	})
 	cmd.Flags().BoolVar(&shrink, "shrink", false, "allow fewer than three nodes to remain, which leaves shards with fewer replicas")
 	cmd.Flags().BoolVar(&dead, "dead", false, "allow draining an unreachable node; data that exists only on its disk is lost")
-	cmd.Flags().BoolVar(&force, "force", false, "proceed even if the other nodes cannot carry the seated players, whose moves then become slower")
+	cmd.Flags().BoolVar(&force, "force", false, "proceed even if the other nodes cannot carry the seated players, or the node is the last of its zone")
 	return cmd
 }
 

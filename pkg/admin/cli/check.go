@@ -19,6 +19,7 @@ func checkCommand(t *target) *cobra.Command {
 It also requires that the process and its peers could link again, as they cannot with an expired certificate,
 and that no quorum would need a node that keeps being paused, unless this node is paused too.
 Otherwise lists what would stall. The answer applies to one node at this moment: check again before stopping the next.
+A node that the cluster needs for its zone passes too, but is called safe only to restart.
 If NAME is a gateway and no node, this is "admin gateway check".`,
 		Example: "  until admin check node-2; do sleep 1; done",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -33,11 +34,7 @@ If NAME is a gateway and no node, this is "admin gateway check".`,
 			if asJSON {
 				err = writeJSON(cmd.OutOrStdout(), check)
 			} else if len(check.Stops) == 0 {
-				why := "the other nodes can take over immediately"
-				if check.Gateway {
-					why = "the other gateways have room for its clients"
-				}
-				_, err = fmt.Fprintf(cmd.OutOrStdout(), "%s is safe to stop: %s\n", args[0], why)
+				_, err = fmt.Fprintln(cmd.OutOrStdout(), args[0], "is", safety(check))
 			}
 			if err == nil && len(check.Stops) > 0 {
 				err = unsafeToStop(args[0], check)
@@ -47,6 +44,17 @@ If NAME is a gateway and no node, this is "admin gateway check".`,
 	}
 	jsonFlag(cmd, &asJSON)
 	return cmd
+}
+
+// safety describes the result of a check that has found nothing that would stall.
+func safety(check operator.Check) string {
+	switch {
+	case check.Gateway:
+		return "safe to stop: the other gateways have room for its clients"
+	case check.ZoneRisk != "":
+		return "safe to restart, but not to remove: " + inert(check.ZoneRisk)
+	}
+	return "safe to stop: the other nodes can take over immediately"
 }
 
 func unsafeToStop(name string, check operator.Check) error {

@@ -40,6 +40,17 @@ func TestOneLeaderOfAllShardsIsNotBalanced(t *testing.T) {
 	}
 }
 
+func TestZonesAreNamed(t *testing.T) {
+	var out strings.Builder
+	printPlan(&out, operator.Nodes{LostZones: "has no node left in zone north"})
+	if out.String() != "degraded: the cluster has no node left in zone north\n" {
+		t.Errorf("the plan is %q", &out)
+	}
+	if got := safety(operator.Check{ZoneRisk: "it is the last"}); got != "safe to restart, but not to remove: it is the last" {
+		t.Errorf("the node is %q", got)
+	}
+}
+
 func TestMembersShowStops(t *testing.T) {
 	var out strings.Builder
 	printMembers(&out, operator.Nodes{Nodes: []operator.Node{{Name: "a", Stopping: true}, {Name: "b", Stopping: true, Stopped: true}}}, new(linkpb.ListGamesReply))

@@ -48,7 +48,7 @@ func subjectOf(c *linkpb.Condition, reporter string) string {
 		return label(peer.RoleNode, c.About)
 	case DuplicateName:
 		return label(peer.RoleGateway, c.About)
-	case GroupDegraded, ClusterFull, NoSpareCapacity:
+	case GroupDegraded, ClusterFull, NoSpareCapacity, ZoneLost:
 		return wholeCluster
 	}
 	return reporter

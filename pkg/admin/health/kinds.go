@@ -71,6 +71,7 @@ const (
 	TokenKeyMismatch          = "TokenKeyMismatch"
 	WebhookBacklogHigh        = "WebhookBacklogHigh"
 	WebhooksDelayed           = "WebhooksDelayed"
+	ZoneLost                  = "ZoneLost"
 )
 
 // The severities, as in the alert rules.
@@ -154,6 +155,7 @@ var kinds = []kind{
 	{name: PublicCertificateExpiring, severity: ticket},
 	{name: CertificateEnds, severity: ticket},
 	{name: NoSpareCapacity, severity: ticket, after: settling, causes: []string{ClusterFull}},
+	{name: ZoneLost, severity: ticket},
 	{name: NodeOnProbation, severity: ticket, source: symptom},
 	{name: NodeSlow, severity: ticket, after: 2 * settling, source: symptom},
 	{name: GroupDegraded, severity: ticket, after: time.Minute, source: symptom},

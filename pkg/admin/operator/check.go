@@ -20,6 +20,8 @@ type Check struct {
 	Stops []string `json:"stops"` // what would stall without Node, and why; empty = safe to stop
 
 	Gateway bool `json:"gateway,omitempty"` // Node names a gateway
+
+	ZoneRisk string `json:"zone_risk,omitempty"` // why the node must return or be replaced, although nothing would stall
 }
 
 // Check asks the leader of each group on a node whether the group could continue immediately without the node. The answer
@@ -39,12 +41,14 @@ func (l *Links) Check(ctx context.Context, name string) (Check, error) {
 	if err != nil {
 		return c, err
 	}
-	if _, member := nodes.Find(name); !member {
+	node, member := nodes.Find(name)
+	if !member {
 		if slices.ContainsFunc(nodes.Gateways, func(g Gateway) bool { return g.Name == name }) {
 			return l.checkGateway(ctx, name, found)
 		}
 		return c, Refusal{wirepb.Code_NOT_FOUND, fmt.Sprintf("unknown node %q; admin members lists the nodes, and admin gateway list the gateways", name)}
 	}
+	c.ZoneRisk = node.ZoneRisk
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
 	pausingNodes := found.PausingNodes()

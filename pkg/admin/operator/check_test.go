@@ -45,6 +45,9 @@ func TestCheckRefusesAQuorumThatNeedsAPausingNode(t *testing.T) {
 				reports.Nodes = append(reports.Nodes, &linkpb.NodeReport{Name: m.Name, Members: nodes.Members, Process: process})
 			}
 			nodes.Members.Number = 1
+			for i, zone := range []string{"north", "east", "east", "west", "west"} {
+				nodes.Members.Members[i].Zone = zone
+			}
 			replies := map[string]proto.Message{link.MethodHealth: reports, link.MethodNodes: nodes, link.MethodSpare: new(linkpb.SpareReply)}
 			handle := func(c *link.Conn, req *linkpb.Request) {
 				c.Respond(req.Id, &linkpb.Response{Payload: must(proto.Marshal(replies[req.Method]))})
@@ -59,7 +62,7 @@ func TestCheckRefusesAQuorumThatNeedsAPausingNode(t *testing.T) {
 				Transport: peertest.Transport(t, peer.RoleAdmin, "operator"),
 				Addresses: func() map[string]string { return map[string]string{"a": port.Addr().String()} },
 			}
-			if check, err := l.Check(t.Context(), "a"); err != nil || strings.Join(check.Stops, "; ") != c.want {
+			if check, err := l.Check(t.Context(), "a"); err != nil || strings.Join(check.Stops, "; ") != c.want || !strings.Contains(check.ZoneRisk, "north") {
 				t.Errorf("%+v, %v", check, err)
 			}
 		})

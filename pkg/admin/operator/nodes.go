@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"teahouse/pkg/admin/health"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
 )
@@ -27,6 +28,8 @@ type Nodes struct {
 	Full []string `json:"full,omitempty"` // one sentence for each resource that no node has to spare
 
 	Wanted *Wanted `json:"nodes_wanted,omitempty"` // nil = not decided, as below level 17
+
+	LostZones string `json:"lost_zones,omitempty"` // which zones the cluster has lost by shrinking, if that has cost redundancy
 }
 
 // Wanted is the number of nodes that carries the seated and the waiting players with one node spare.
@@ -94,6 +97,7 @@ type Node struct {
 
 	DatabaseBehind string `json:"database_behind,omitempty"` // which of its writes the database lacks
 	Impairment     string `json:"impairment,omitempty"`      // why it leaves leaderships to other nodes, although it keeps its replicas
+	ZoneRisk       string `json:"zone_risk,omitempty"`       // why its removal would cost redundancy across zones
 
 	LeadsCoordinator bool `json:"leads_coordinator"`
 
@@ -149,7 +153,7 @@ func newNodes(r *linkpb.NodesReply) Nodes {
 	n := Nodes{Plan: Plan{Hold: r.Hold, Next: r.Next, Transfers: r.Transfers, Voters: r.Voters}, Admission: Admission{Manual: r.Manual, Joins: []Join{}}, Nodes: []Node{}, Shards: []Shard{}}
 	n.DatabaseProblem, n.RedisProblem = r.Stores.GetDatabase(), r.Stores.GetRedis()
 	n.Level, n.Restoring, n.Full = r.Members.GetLevel(), newRestoring(r.Restoring), r.Full
-	n.Wanted = WantedOf(r.Wanted)
+	n.Wanted, n.LostZones = WantedOf(r.Wanted), health.LostZones(r.Members)
 	if r.Loss != nil {
 		n.Loss = &Loss{Voided: int(r.Loss.Voided), Restored: int(r.Loss.Restored)}
 	}
@@ -161,7 +165,7 @@ func newNodes(r *linkpb.NodesReply) Nodes {
 			Name: m.Name, Zone: m.Zone, Weight: max(1, m.Weight), Draining: m.Draining, Stopped: m.Stopped, Silent: slices.Contains(r.Silent, m.Name), Unheard: slices.Contains(r.Unheard, m.Name),
 			Halted: slices.Contains(r.Halted, m.Name), Behind: slices.Contains(r.Behind, m.Name), Stopping: slices.Contains(r.Stopping, m.Name),
 			Slow: slices.Contains(r.Slow, m.Name), Probation: r.Probation[m.Name], DatabaseBehind: r.DatabaseBehind[m.Name], Impairment: r.Impairments[m.Name],
-			Load: newLoad(r.Usage[m.Name]),
+			Load: newLoad(r.Usage[m.Name]), ZoneRisk: health.ZoneRisk(r.Members, m.Name),
 		})
 	}
 	slices.SortFunc(n.Nodes, func(a, b Node) int { // node-9 before node-10
