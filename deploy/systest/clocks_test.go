@@ -17,7 +17,7 @@ var wallClock = regexp.MustCompile(`\.Unix(Nano|Micro|Milli)?\(\)`)
 // calendars lists the files that may use Unix time, because their timestamps go to users, databases, tokens, certificates or other
 // processes.
 var calendars = []string{
-	"node/membership/traffic/lostfile.go", "node/membership/traffic/rebalance.go", "node/membership/traffic/traffic.go", "pkg/store/gormstore/inventory.go", "pkg/admin/health/monitor.go",
+	"node/services/traffic/lostfile.go", "node/services/traffic/rebalance.go", "node/services/traffic/traffic.go", "pkg/store/gormstore/inventory.go", "pkg/admin/health/monitor.go",
 	"node/coordinator/witness.go", "node/storage/dbmonitor/monitor.go", "node/storage/dbmonitor/record.go", "pkg/store/gormstore/evidence.go", "node/runtime/workwatch/peers.go", "node/services/matches/matches.go", "node/membership/survey.go",
 	"node/storage/revocation/keeper.go", "node/storage/revocation/stored.go", "pkg/store/gormstore/guest.go",
 	"node/services/backend/admin.go", "node/services/webhook/endpoint.go", "pkg/store/gormstore/webhook.go", "pkg/admin/operator/backend.go",

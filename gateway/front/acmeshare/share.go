@@ -1,6 +1,6 @@
 // Package acmeshare shares pending ACME challenges between the gateways of one domain, because the CA may validate at any of them.
 //
-// The ordering gateway offers its challenge to every node (node/membership/acmeboard), and the gateway that the CA reaches asks
+// The ordering gateway offers its challenge to every node (node/services/acmeboard), and the gateway that the CA reaches asks
 // every node. The links authenticate both. One node that both reach is enough: neither the registry nor a quorum is needed.
 package acmeshare
 
