@@ -255,10 +255,11 @@ groups:
       # The embedded registry and release 0.7.0 export only the second series.
       - alert: CertificateEnds
         expr: >-
-          0 < (teahouse_certificates_until_timestamp_seconds{public="false"} or on (instance) teahouse_certificate_until_timestamp_seconds)
+          0 < (teahouse_certificates_until_timestamp_seconds{public="false", use!="self-renewing cluster"} or on (instance) teahouse_certificate_until_timestamp_seconds)
           - time() < 30 * 86400
+          or 0 < teahouse_certificates_until_timestamp_seconds{use="self-renewing cluster"} - time() < 2 * 86400
         labels: {severity: ticket}
-        annotations: {summary: "The {{ or $labels.use \"cluster\" }} certificate of {{ $labels.instance }} expires within 30 days"}
+        annotations: {summary: "The {{ or $labels.use \"cluster\" }} certificate of {{ $labels.instance }} expires soon"}
       - alert: CertificateExpired
         expr: (teahouse_certificates_until_timestamp_seconds{public="false"} or on (instance) teahouse_certificate_until_timestamp_seconds) - time() <= 0
         labels: {severity: page}

@@ -18,6 +18,8 @@ const (
 
 	// The uses of the certificates in --certs.
 	useCluster, useClusterCA = "cluster", "cluster CA"
+	// useIssued replaces useCluster for a short-lived certificate from the cluster's issuer. It is a problem only if its renewal is overdue.
+	useIssued = "self-renewing cluster"
 )
 
 // Certificate is a certificate that a process uses.
@@ -32,7 +34,11 @@ func ClusterCertificates(s peer.CertificateStatus) []Certificate {
 	if s.Until.IsZero() {
 		return nil
 	}
-	return []Certificate{{Use: useCluster, Until: s.Until}, {Use: useClusterCA, Until: s.IssuersUntil}}
+	use := useCluster
+	if s.Issued {
+		use = useIssued
+	}
+	return []Certificate{{Use: use, Until: s.Until}, {Use: useClusterCA, Until: s.IssuersUntil}}
 }
 
 // readCertificates returns the end of each PEM file, by use. It adds those that the Consul client takes from the environment. The part
@@ -73,6 +79,9 @@ func endOf(text []byte) (until time.Time) {
 func (c *Conditions) addCertificate(cert Certificate, now time.Time) {
 	expired, ending, within := CertificateExpired, CertificateEnds, renewWithin
 	what := "its " + cert.Use + " certificate"
+	if cert.Use == useIssued {
+		within = peer.IssuedLife / 3
+	}
 	if cert.Public {
 		expired, ending, within = PublicCertificateExpired, PublicCertificateExpiring, renewPublicWithin
 		what = "its public certificate " + cert.Use

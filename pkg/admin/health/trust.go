@@ -30,7 +30,7 @@ func trustEachOther(a, b *reporter) bool {
 // checkCertificates finds the processes whose next handshake fails. One with an expired certificate reports that by itself.
 func (d *diagnosis) checkCertificates() {
 	for _, r := range d.live {
-		d.cutOff[r] = r.find(CertificateExpired, useCluster) != nil || r.find(CertificateExpired, useClusterCA) != nil
+		d.cutOff[r] = slices.ContainsFunc([]string{useCluster, useIssued, useClusterCA}, func(use string) bool { return r.find(CertificateExpired, use) != nil })
 		if d.revoked(r.Certificate) {
 			d.cutOff[r] = true
 			d.add(newProblem(CertificateRejected, d.Now, "its cluster certificate is revoked", r.String()), r.isNode())

@@ -24,9 +24,9 @@ const AuthorityFile = "authority.pem"
 
 // The files of a process's identity, named as cert-manager and Kubernetes name them.
 const (
-	certFile  = "tls.crt" // the process's certificate
-	keyFile   = "tls.key" // its private key, mode 0600
-	rootsFile = "ca.crt"  // the trusted CA certificates, one or more
+	CertFile  = "tls.crt" // the process's certificate
+	KeyFile   = "tls.key" // its private key, mode 0600
+	RootsFile = "ca.crt"  // the trusted CA certificates, one or more
 )
 
 const (
@@ -81,27 +81,45 @@ type Bundle struct{ cert, key, roots []byte }
 
 // Issue makes a certificate with a new key, valid from now for life.
 func (a *Authority) Issue(role, name string, life time.Duration) (Bundle, error) {
-	id := Identity{Cluster: a.cluster, Role: role, Name: name}
-	if err := id.Validate(); err != nil {
-		return Bundle{}, err
-	}
 	public, key, err := ed25519.GenerateKey(rand.Reader)
 	if err != nil {
 		return Bundle{}, err
+	}
+	cert, err := a.certify(role, name, public, life)
+	if err != nil {
+		return Bundle{}, err
+	}
+	return Bundle{cert, EncodeKey(key), encodeCerts(a.cert)}, nil
+}
+
+// certify returns a certificate for a process's public key, in PEM.
+func (a *Authority) certify(role, name string, key ed25519.PublicKey, life time.Duration) ([]byte, error) {
+	id := Identity{Cluster: a.cluster, Role: role, Name: name}
+	if err := id.Validate(); err != nil {
+		return nil, err
 	}
 	der, err := x509.CreateCertificate(rand.Reader, &x509.Certificate{
 		SerialNumber: newSerial(), Subject: pkix.Name{CommonName: name}, URIs: []*url.URL{id.uri()},
 		NotBefore: time.Now().Add(-backdated), NotAfter: time.Now().Add(life),
 		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth, x509.ExtKeyUsageServerAuth},
-	}, a.cert, public, a.key)
+	}, a.cert, key, a.key)
 	if err != nil {
-		return Bundle{}, fmt.Errorf("peer: certificate of %s: %w", id, err)
+		return nil, fmt.Errorf("peer: certificate of %s: %w", id, err)
 	}
-	secret, err := x509.MarshalPKCS8PrivateKey(key)
-	if err != nil {
-		return Bundle{}, fmt.Errorf("peer: key of %s: %w", id, err)
+	return encode(certBlock, der), nil
+}
+
+// EncodeKey returns a private key as the text of a tls.key.
+func EncodeKey(key ed25519.PrivateKey) []byte {
+	der, _ := x509.MarshalPKCS8PrivateKey(key) // fails only for other types of keys
+	return encode(keyBlock, der)
+}
+
+func encodeCerts(certs ...*x509.Certificate) (text []byte) {
+	for _, c := range certs {
+		text = append(text, encode(certBlock, c.Raw)...)
 	}
-	return Bundle{encode(certBlock, der), encode(keyBlock, secret), encode(certBlock, a.cert.Raw)}, nil
+	return text
 }
 
 func encode(block string, der []byte) []byte {
@@ -116,25 +134,21 @@ func (b Bundle) Write(dir string) error {
 	}
 	// The key goes first. A process that reads in between finds a mismatched pair, and keeps its current one.
 	return errors.Join(
-		durable.Replace(filepath.Join(dir, keyFile), b.key, 0o600),
-		durable.Replace(filepath.Join(dir, certFile), b.cert, 0o644),
-		durable.Replace(filepath.Join(dir, rootsFile), b.roots, 0o644),
+		durable.Replace(filepath.Join(dir, KeyFile), b.key, 0o600),
+		durable.Replace(filepath.Join(dir, CertFile), b.cert, 0o644),
+		durable.Replace(filepath.Join(dir, RootsFile), b.roots, 0o644),
 	)
 }
 
 // Files returns the names of the files that Write writes.
-func (Bundle) Files() []string { return []string{certFile, keyFile, rootsFile} }
+func (Bundle) Files() []string { return []string{CertFile, KeyFile, RootsFile} }
 
 // Create writes the CA into dir, which it creates with mode 0700 if needed. The error wraps fs.ErrExist if dir already has a CA.
 func (a *Authority) Create(dir string) error {
-	secret, err := x509.MarshalPKCS8PrivateKey(a.key)
-	if err != nil {
-		return fmt.Errorf("peer: certificate authority: %w", err)
-	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return fmt.Errorf("peer: %w", err)
 	}
-	text := append(encode(certBlock, a.cert.Raw), encode(keyBlock, secret)...)
+	text := append(encodeCerts(a.cert), EncodeKey(a.key)...)
 	return durable.Create(filepath.Join(dir, AuthorityFile), text, 0o600)
 }
 
@@ -158,11 +172,11 @@ func ParseAuthority(text []byte) (*Authority, error) {
 	if err != nil {
 		return nil, err
 	}
-	certs, err := parseCerts(text)
+	certs, err := ParseCertificates(text)
 	if err != nil {
 		return nil, err
 	}
-	key, err := parseKey(text)
+	key, err := ParseKey(text)
 	if err != nil {
 		return nil, err
 	}

@@ -32,8 +32,9 @@ const (
 // Credentials are this process's certificate, its key, and the CAs that it trusts. Changed files are reloaded when they are
 // next needed, and existing connections stay open. Its methods may be called from any goroutine.
 type Credentials struct {
-	dir string // "" = from a Bundle in memory
-	log *slog.Logger
+	dir   string                    // "" = in memory only
+	issue func() (*material, error) // makes a new certificate; nil unless they are from Issuer.Credentials
+	log   *slog.Logger
 
 	mu     sync.Mutex
 	now    *material
@@ -50,6 +51,7 @@ type material struct {
 	self  Identity
 	cert  tls.Certificate
 	roots *x509.CertPool
+	chain []*x509.Certificate // cert, parsed
 
 	certificate CertificateStatus // without Fault
 }
@@ -90,16 +92,29 @@ func (c *Credentials) Self() Identity { return c.current().self }
 func (c *Credentials) Until() time.Time { return c.current().cert.Leaf.NotAfter }
 
 // Serial returns the certificate's serial number, in the form that Transport.Revoke expects.
-func (c *Credentials) Serial() string { return c.current().cert.Leaf.SerialNumber.Text(16) }
+func (c *Credentials) Serial() string { return serialOf(c.current().cert.Leaf) }
 
-// AuthorityID identifies the key of the CA that has issued the certificate.
-func (c *Credentials) AuthorityID() []byte { return c.current().cert.Leaf.AuthorityKeyId }
+// Issued reports whether the certificate is from an Issuer.
+func (c *Credentials) Issued() bool { return c.current().certificate.Issued }
+
+// AuthorityID identifies the key of the CA that has signed the certificate, or else the certificate's Issuer.
+func (c *Credentials) AuthorityID() []byte {
+	chain := c.current().chain
+	if isIssued(chain) {
+		return chain[1].AuthorityKeyId
+	}
+	return chain[0].AuthorityKeyId
+}
 
 // current returns the credentials in use. It first reloads changed files, at most once per lookEvery.
 func (c *Credentials) current() *material {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if until := c.now.cert.Leaf.NotAfter; c.log != nil && time.Until(until) < endsSoon && time.Since(c.warned) > warnEvery {
+	if c.issue != nil {
+		c.renewLocked()
+		return c.now
+	}
+	if until := c.now.cert.Leaf.NotAfter; c.log != nil && !c.now.certificate.Issued && time.Until(until) < endsSoon && time.Since(c.warned) > warnEvery {
 		c.warned = time.Now()
 		c.log.Warn("peer: the cluster certificate expires soon; renew it with: teahouse-local certificate",
 			"process", c.now.self.String(), "until", until)
@@ -131,21 +146,33 @@ func (c *Credentials) current() *material {
 	return m
 }
 
+// renewLocked replaces the certificate if that is due. It fails only if the Issuer or its CA is not valid at this time.
+func (c *Credentials) renewLocked() {
+	if !RenewalDue(c.now.cert.Leaf, time.Now()) || time.Since(c.looked) < lookEvery {
+		return
+	}
+	c.looked = time.Now()
+	m, err := c.issue()
+	if c.fault = err; err == nil {
+		c.now = m
+	}
+}
+
 func (c *Credentials) revoke(serials map[string]bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.revoked = serials
 }
 
-func (c *Credentials) isRevoked(serial string) bool {
+func (c *Credentials) isRevoked(p Peer) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.revoked[serial]
+	return p.revokedIn(c.revoked)
 }
 
 // stampOf changes when a file is replaced or written.
 func stampOf(dir string) (stamp string) {
-	for _, name := range []string{certFile, keyFile, rootsFile} {
+	for _, name := range []string{CertFile, KeyFile, RootsFile} {
 		info, err := os.Stat(filepath.Join(dir, name))
 		if err != nil {
 			stamp += "-;"
@@ -157,20 +184,20 @@ func stampOf(dir string) (stamp string) {
 }
 
 func readBundle(dir string) (b Bundle, err error) {
-	if b.key, err = keyfile.ReadPrivatePEM(filepath.Join(dir, keyFile), maxFile); err != nil {
+	if b.key, err = keyfile.ReadPrivatePEM(filepath.Join(dir, KeyFile), maxFile); err != nil {
 		return b, err
 	}
-	if b.cert, err = keyfile.ReadPublicPEM(filepath.Join(dir, certFile), maxFile); err != nil {
+	if b.cert, err = keyfile.ReadPublicPEM(filepath.Join(dir, CertFile), maxFile); err != nil {
 		return b, err
 	}
-	b.roots, err = keyfile.ReadPublicPEM(filepath.Join(dir, rootsFile), maxFile)
+	b.roots, err = keyfile.ReadPublicPEM(filepath.Join(dir, RootsFile), maxFile)
 	return b, err
 }
 
 // ReadMounted reads a directory of mounted container secrets, which are symbolic links to files of another user. Load refuses
 // such files, so use this to make a private copy.
 func ReadMounted(dir string) (b Bundle, err error) {
-	for name, to := range map[string]*[]byte{keyFile: &b.key, certFile: &b.cert, rootsFile: &b.roots} {
+	for name, to := range map[string]*[]byte{KeyFile: &b.key, CertFile: &b.cert, RootsFile: &b.roots} {
 		if *to, err = textfile.ReadPEM(filepath.Join(dir, name)); err != nil {
 			return b, err
 		}
@@ -181,28 +208,26 @@ func ReadMounted(dir string) (b Bundle, err error) {
 
 // parse decodes the bundle, and checks that the key, certificate and CAs match.
 func (b Bundle) parse() (*material, error) {
-	certs, err := parseCerts(b.cert)
+	certs, err := ParseCertificates(b.cert)
 	if err != nil {
 		return nil, err
 	}
-	key, err := parseKey(b.key)
+	key, err := ParseKey(b.key)
 	if err != nil {
 		return nil, err
 	}
 	if !key.Public().(ed25519.PublicKey).Equal(certs[0].PublicKey) {
-		return nil, fmt.Errorf("the key %s does not match the certificate %s", keyFile, certFile)
+		return nil, fmt.Errorf("the key %s does not match the certificate %s", KeyFile, CertFile)
 	}
-	m := &material{cert: tls.Certificate{PrivateKey: key, Leaf: certs[0]}, roots: x509.NewCertPool()}
+	m := &material{cert: tls.Certificate{PrivateKey: key, Leaf: certs[0]}, chain: certs}
 	for _, c := range certs { // intermediate CAs follow the leaf
 		m.cert.Certificate = append(m.cert.Certificate, c.Raw)
 	}
-	roots, err := parseCerts(b.roots)
+	roots, err := ParseCertificates(b.roots)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", rootsFile, err)
+		return nil, fmt.Errorf("%s: %w", RootsFile, err)
 	}
-	for _, c := range roots {
-		m.roots.AddCert(c)
-	}
+	m.roots = poolWithoutIssuers(roots)
 	if m.self, err = identityOf(certs[0]); err != nil {
 		return nil, err
 	}
@@ -211,24 +236,28 @@ func (b Bundle) parse() (*material, error) {
 		return nil, err
 	}
 	m.certificate = statusOf(chains, roots)
+	m.certificate.Issued = isIssued(certs)
 	return m, nil
 }
 
-// verify returns the identity in a certificate chain, whose leaf comes first. The certificate must be valid now and belong to
-// the given cluster.
-func (m *material) verify(chain []*x509.Certificate, cluster string) (Identity, error) {
-	id, _, err := m.chains(chain, cluster)
-	return id, err
+// verify returns the owner of a certificate chain, whose leaf comes first. The certificate must be valid now and belong to
+// this process's cluster.
+func (m *material) verify(chain []*x509.Certificate) (Peer, error) {
+	id, _, err := m.chains(chain, m.self.Cluster)
+	if err != nil {
+		return Peer{Identity: id}, err
+	}
+	p := Peer{Identity: id, Serial: serialOf(chain[0])}
+	if isIssued(chain) {
+		p.issuer = serialOf(chain[1])
+	}
+	return p, nil
 }
 
-// chains is verify, and also returns the paths from the certificate to a trusted CA.
+// chains returns the identity in a certificate of the given cluster, and the paths from the certificate to a trusted CA.
 func (m *material) chains(chain []*x509.Certificate, cluster string) (Identity, [][]*x509.Certificate, error) {
 	if len(chain) == 0 {
 		return Identity{}, nil, fmt.Errorf("%w: no certificate", ErrStranger)
-	}
-	between := x509.NewCertPool()
-	for _, c := range chain[1:] {
-		between.AddCert(c)
 	}
 	id, err := identityOf(chain[0])
 	if err != nil {
@@ -237,16 +266,32 @@ func (m *material) chains(chain []*x509.Certificate, cluster string) (Identity, 
 	if id.Cluster != cluster {
 		return id, nil, fmt.Errorf("%w: the peer is %s, but this process belongs to cluster %s", ErrStranger, id, cluster)
 	}
-	paths, err := chain[0].Verify(x509.VerifyOptions{
-		Roots: m.roots, Intermediates: between, KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageAny},
-	})
+	var paths [][]*x509.Certificate
+	if isIssued(chain) {
+		paths, err = verifyIssued(chain, id.Role, m.roots)
+	} else {
+		paths, err = chain[0].Verify(trusting(m.roots, poolWithoutIssuers(chain[1:])))
+	}
 	if err != nil {
 		return id, nil, fmt.Errorf("%w: the peer claims to be %s: %w", ErrStranger, id, err)
 	}
 	return id, paths, nil
 }
 
-func parseCerts(text []byte) (certs []*x509.Certificate, err error) {
+func trusting(roots, intermediates *x509.CertPool) x509.VerifyOptions {
+	return x509.VerifyOptions{Roots: roots, Intermediates: intermediates, KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageAny}}
+}
+
+func poolOf(certs ...*x509.Certificate) *x509.CertPool {
+	pool := x509.NewCertPool()
+	for _, c := range certs {
+		pool.AddCert(c)
+	}
+	return pool
+}
+
+// ParseCertificates returns the certificates in a PEM text, at least one.
+func ParseCertificates(text []byte) (certs []*x509.Certificate, err error) {
 	for block, rest := pem.Decode(text); block != nil; block, rest = pem.Decode(rest) {
 		if block.Type != certBlock {
 			continue
@@ -263,8 +308,8 @@ func parseCerts(text []byte) (certs []*x509.Certificate, err error) {
 	return certs, nil
 }
 
-// parseKey decodes an Ed25519 private key. Its errors never quote the input.
-func parseKey(text []byte) (ed25519.PrivateKey, error) {
+// ParseKey decodes an Ed25519 private key. Its errors never quote the input.
+func ParseKey(text []byte) (ed25519.PrivateKey, error) {
 	for block, rest := pem.Decode(text); block != nil; block, rest = pem.Decode(rest) {
 		if block.Type != keyBlock {
 			continue

@@ -67,7 +67,7 @@ func TestRenewed(t *testing.T) {
 	if look() != first || c.Self().Name != "n1" {
 		t.Error("another process's certificate is taken")
 	}
-	if err := os.WriteFile(filepath.Join(dir, keyFile), []byte("half a ke"), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, KeyFile), []byte("half a ke"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if look() != first {

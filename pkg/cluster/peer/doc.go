@@ -14,6 +14,8 @@
 //
 // Everything after that belongs to the chosen protocol. All protocols of a process share one Port.
 //
+// A process that has no certificate yet asks for one at the Port's Entrance, behind which a node holds the cluster's Issuer.
+//
 // Unauthenticated connections have their own limits (pending.go). At most 128 may be in their handshake; a further one evicts
 // the oldest from the address that has the most. An address from which no peer has authenticated may open 20 per second.
 //

@@ -108,8 +108,8 @@ func (t *Transport) meet(nc net.Conn, who Peer, p Protocol, h *peerpb.Hello) (Pe
 	switch {
 	case !common:
 		return peer, fmt.Errorf("%w: no version of %s in common: %s speaks %v, %s speaks %v", ErrRefused, p.Name, self, p.Versions, who.Identity, speaks)
-	case t.live.isRevoked(who.Serial):
-		return peer, fmt.Errorf("%w: the certificate %s of %s is revoked", ErrStranger, who.Serial, who.Identity)
+	case t.live.isRevoked(who):
+		return peer, who.errRevoked()
 	case who.Role == self.Role && who.Name == self.Name:
 		return peer, fmt.Errorf("%w: the peer has the same name as this process, %s", ErrRefused, who.Identity)
 	case h.Server != "" && (who.Role != RoleNode || !OwnsServer(who.Name, h.Server)):

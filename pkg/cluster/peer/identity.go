@@ -81,3 +81,9 @@ func identityOf(c *x509.Certificate) (Identity, error) {
 	}
 	return found[0], nil
 }
+
+// Claimed returns the identity that a certificate claims, or the zero Identity. It does not verify the certificate.
+func Claimed(c *x509.Certificate) Identity {
+	id, _ := identityOf(c)
+	return id
+}

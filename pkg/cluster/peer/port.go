@@ -2,7 +2,6 @@ package peer
 
 import (
 	"context"
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
@@ -28,6 +27,7 @@ type Port struct {
 	transport *Transport
 	ln        net.Listener
 	ended     chan struct{} // closed when Run ends
+	entrance  *Entrance     // nil = EnrollProtocol is not offered
 
 	mu        sync.Mutex
 	listeners map[string]*Listener // by protocol
@@ -132,7 +132,10 @@ func (p *Port) accept(ctx context.Context, nc net.Conn, leave func(proven bool))
 	var l *Listener
 	heard := &hearing{Conn: rawio.Conn(nc)}
 	c, err := p.transport.shake(ctx, heard, func(nc net.Conn) (*Conn, error) {
-		secured, who, err := p.transport.secure(ctx, nc, tls.Server)
+		secured, who, err := p.transport.secure(ctx, nc, p.server)
+		if p.serveAtEntrance(ctx, secured) {
+			return nil, errServedAtEntrance
+		}
 		if err != nil {
 			if secured != nil { // TLS succeeded, but the certificate is not acceptable
 				err = refuse(secured, err)
@@ -146,8 +149,8 @@ func (p *Port) accept(ctx context.Context, nc net.Conn, leave func(proven bool))
 			return l.protocol, true
 		})
 	})
-	if errors.Is(err, errProbed) {
-		leave(true)
+	if errors.Is(err, errProbed) || errors.Is(err, errServedAtEntrance) {
+		leave(errors.Is(err, errProbed))
 		return
 	}
 	leave(err == nil)

@@ -66,7 +66,7 @@ func (t *Transport) Probe(ctx context.Context, addr string) (Peer, Presence) {
 	case !t.Proven():
 		who.Identity = Identity{h.GetClaim().GetCluster(), h.GetClaim().GetRole(), h.GetClaim().GetName()}
 	}
-	if who.Cluster != t.Self().Cluster || t.live.isRevoked(who.Serial) {
+	if who.Cluster != t.Self().Cluster || t.live.isRevoked(who) {
 		return Peer{}, Absent
 	}
 	if who.Role == RoleNode && OwnsServer(who.Name, h.Server) {

@@ -23,7 +23,7 @@ func (t *Transport) Revoke(serials []string) {
 	t.live.mu.Lock()
 	t.live.revoked = revoked
 	for c := range t.live.conns {
-		if revoked[c.Peer.Serial] {
+		if c.Peer.revokedIn(revoked) {
 			end = append(end, c)
 		}
 	}
@@ -37,18 +37,28 @@ func (t *Transport) Revoke(serials []string) {
 	}
 }
 
-func (l *live) isRevoked(serial string) bool {
+// IsRevoked reports whether the last call of Revoke has named this serial number.
+func (t *Transport) IsRevoked(serial string) bool { return t.live.isRevoked(Peer{Serial: serial}) }
+
+func (l *live) isRevoked(p Peer) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.revoked[serial]
+	return p.revokedIn(l.revoked)
+}
+
+// revokedIn reports whether the peer's certificate, or its Issuer, is among the serial numbers.
+func (p Peer) revokedIn(serials map[string]bool) bool { return serials[p.Serial] || serials[p.issuer] }
+
+func (p Peer) errRevoked() error {
+	return fmt.Errorf("%w: the certificate %s of %s is revoked", ErrStranger, p.Serial, p.Identity)
 }
 
 // add registers a new connection. It fails if the certificate was revoked during the handshake.
 func (l *live) add(c *Conn) (*Conn, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.revoked[c.Peer.Serial] {
-		return nil, fmt.Errorf("%w: the certificate %s of %s is revoked", ErrStranger, c.Peer.Serial, c.Peer.Identity)
+	if c.Peer.revokedIn(l.revoked) {
+		return nil, c.Peer.errRevoked()
 	}
 	if l.conns == nil {
 		l.conns = make(map[*Conn]struct{})

@@ -30,17 +30,16 @@ func (c *Credentials) Check(purpose string, text []byte, s Signature) (Identity,
 	if err != nil {
 		return Identity{}, fmt.Errorf("%w: its certificate cannot be read", ErrStranger)
 	}
-	m := c.current()
-	id, err := m.verify(chain, m.self.Cluster)
+	signer, err := c.current().verify(chain)
 	if err != nil {
 		return Identity{}, err
 	}
-	if serial := chain[0].SerialNumber.Text(16); c.isRevoked(serial) {
-		return Identity{}, fmt.Errorf("%w: the certificate %s of %s is revoked", ErrStranger, serial, id)
+	if c.isRevoked(signer) {
+		return Identity{}, signer.errRevoked()
 	}
 	key, ok := chain[0].PublicKey.(ed25519.PublicKey)
 	if !ok || ed25519.VerifyWithOptions(key, text, s.Sum, &ed25519.Options{Context: purpose}) != nil {
-		return Identity{}, fmt.Errorf("%w: the signature is not from %s", ErrStranger, id)
+		return Identity{}, fmt.Errorf("%w: the signature is not from %s", ErrStranger, signer)
 	}
-	return id, nil
+	return signer.Identity, nil
 }

@@ -11,6 +11,8 @@ import (
 // CertificateStatus holds what decides whether peers accept a process's next handshake. Its slices must not be modified.
 type CertificateStatus struct {
 	Serial string
+	// Issued says that the certificate is from an Issuer, and so is short-lived and renewed automatically.
+	Issued bool
 	// Until is when the certificate expires, and IssuersUntil when the first CA in its chain does.
 	Until, IssuersUntil time.Time
 	// Issuers identifies the public keys of the CAs in its chain, and Trusted those of the CAs that the process trusts.
@@ -35,7 +37,7 @@ func (t *Transport) CertificateStatus() CertificateStatus {
 // statusOf goes by the chain that lasts longest.
 func statusOf(chains [][]*x509.Certificate, roots []*x509.Certificate) CertificateStatus {
 	leaf := chains[0][0]
-	s := CertificateStatus{Serial: leaf.SerialNumber.Text(16), Until: leaf.NotAfter, Trusted: keyDigests(roots)}
+	s := CertificateStatus{Serial: serialOf(leaf), Until: leaf.NotAfter, Trusted: keyDigests(roots)}
 	for _, chain := range chains {
 		issuers := chain[min(1, len(chain)-1):] // a certificate that is itself trusted is its own issuer
 		first := slices.MinFunc(issuers, func(a, b *x509.Certificate) int { return a.NotAfter.Compare(b.NotAfter) })

@@ -32,7 +32,8 @@ type Peer struct {
 	Boot   uint64 // how many times Server has started
 	Run    uint64 // random id of the process; two may run on copies of one data directory
 	After  uint64 // the Run of the process that it replaces in a hot restart; 0 = none
-	Serial string // serial number of its certificate, hexadecimal
+	Serial string // the number under which its certificate is revoked, hexadecimal; see Revocation
+	issuer string // the same for its Issuer; "" = it has none
 	Addr   string // remote address of this connection, for logs
 
 	Protocol string // name of the connection's protocol
@@ -222,9 +223,8 @@ func (t *Transport) secure(ctx context.Context, nc net.Conn, side func(net.Conn,
 	if err := c.HandshakeContext(ctx); err != nil {
 		return nil, Peer{}, err
 	}
-	chain := c.ConnectionState().PeerCertificates
-	who, err := m.verify(chain, m.self.Cluster)
-	return c, Peer{Identity: who, Serial: chain[0].SerialNumber.Text(16)}, err
+	who, err := m.verify(c.ConnectionState().PeerCertificates)
+	return c, who, err
 }
 
 const (
