@@ -21,7 +21,7 @@
 //
 // Implementations are in the sub-packages: consul talks to a Consul agent, and embedded is a server
 // for that same client, for clusters without Consul. Package registrytest holds the suite that both
-// must pass. Anybody may import this package; only the packages that assemble a process choose an
+// must pass. With package mesh, the nodes themselves are the registry. Anybody may import this package; only the packages that assemble a process choose an
 // implementation.
 package registry
 

@@ -7,11 +7,12 @@
 //	reg, err := connect.Open(cfg)
 //	defer reg.Close()
 //
-// The address selects the embedded registry or a Consul agent. Only signed entries are passed on to the caller. Listen starts
+// The address selects the embedded registry, a Consul agent, or neither. Only signed entries are passed on to the caller. Listen starts
 // an embedded registry. Only packages that assemble a process import this one.
 package connect
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -23,8 +24,10 @@ import (
 
 	"teahouse/pkg/base/keyfile"
 	"teahouse/pkg/cluster/peer"
+	"teahouse/registry"
 	"teahouse/registry/consul"
 	"teahouse/registry/embedded"
+	"teahouse/registry/mesh"
 	"teahouse/registry/signed"
 )
 
@@ -45,6 +48,9 @@ type Config struct {
 	// an ACL token.
 	TokenFile string
 
+	// Seeds are the values of --join: hosts or HOST:PORT of nodes. A name may have several addresses.
+	Seeds []string
+
 	// Known is a file that caches the nodes' addresses, for a start while the registry is down; "" = none.
 	Known string
 
@@ -61,31 +67,85 @@ type Config struct {
 func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.Addr, "registry", Scheme+DefaultListen, "`ADDRESS` of the registry: teahouse://HOST:PORT for the embedded registry, HOST:PORT or https://HOST:PORT for a Consul agent")
 	f.StringVar(&c.TokenFile, "registry-token-file", "", "`FILE` with the token of the embedded registry, or an ACL token of Consul, mode 0600; reloaded when it changes")
+	f.StringArrayVar(&c.Seeds, "join", nil, "`HOST` of any node of the cluster, or HOST:PORT if its link port is not "+LinkPort+"; a name may have several addresses; may be repeated")
 }
 
-// Open returns a client; nothing is sent yet.
+// IsSet reports whether the operator has chosen a registry. The default address alone is no choice, because that registry needs a token.
+func (c Config) IsSet() bool { return c.Addr != Scheme+DefaultListen || c.TokenFile != "" }
+
+// IsConsul reports whether the chosen registry is Consul.
+func (c Config) IsConsul() bool { return c.Addr != "" && !strings.HasPrefix(c.Addr, Scheme) }
+
+// Chosen returns the address of the chosen registry, or "".
+func (c Config) Chosen() string {
+	if c.IsSet() {
+		return c.Addr
+	}
+	return ""
+}
+
+// Open returns a client; nothing is sent yet. Without a chosen registry, a process that has seeds or a certificate from the
+// cluster's issuer uses package mesh.
 func Open(cfg Config) (*signed.Registry, error) {
 	t, err := peer.New(peer.Config{Credentials: cfg.Credentials, Insecure: cfg.Insecure, Connect: cfg.Connect, Logger: cfg.Logger})
+	if err = cmp.Or(err, cfg.CheckSeeds()); err != nil {
+		return nil, err
+	}
+	var reg *signed.Registry
+	var next registry.Registry
+	if !cfg.IsSet() && (len(cfg.Seeds) > 0 || cfg.Credentials.Issued()) {
+		next = mesh.New(mesh.Config{
+			Transport: t,
+			Known:     func() map[string]string { return reg.KnownNodes() }, // reg is set below
+			Seeds: func(ctx context.Context) []string {
+				addresses, _ := cfg.resolveSeeds(ctx) // the known nodes usually suffice, and the registry reports it if none answers
+				return addresses
+			},
+		})
+	} else if next, err = cfg.dial(t); err != nil {
+		return nil, err
+	}
+	reg, err = signed.New(signed.Config{Registry: next, Credentials: cfg.Credentials, Known: cfg.Known, Logger: cfg.Logger})
+	return reg, err
+}
+
+// Serve lets a node answer the other processes at its link port, if the cluster has no registry server.
+func Serve(reg *signed.Registry, port *peer.Port) error {
+	if m, is := reg.Registry.(*mesh.Registry); is {
+		return m.Serve(port)
+	}
+	return nil
+}
+
+// dial returns a client of the registry server.
+func (c Config) dial(t *peer.Transport) (registry.Registry, error) {
+	client, err := c.client(t.Self().Cluster)
 	if err != nil {
 		return nil, err
 	}
-	client := consul.Config{Addr: cfg.Addr, Cluster: consul.ClusterName(t.Self().Cluster), Logger: cfg.Logger}
-	if cfg.TokenFile != "" {
-		if client.TokenSource, err = cfg.watchToken(); err != nil {
-			return nil, err
-		}
-	}
-	if addr, ok := strings.CutPrefix(cfg.Addr, Scheme); ok {
+	if addr, ok := strings.CutPrefix(c.Addr, Scheme); ok {
 		if client.TokenSource == nil {
 			return nil, errors.New("connect: the embedded registry requires a token: set --registry-token-file to the registry.token from teahouse-local keygen")
 		}
 		client.Addr, client.Transport = addr, embedded.Transport(t, addr)
 	}
-	next, err := consul.New(client)
-	if err != nil {
-		return nil, err
+	return consul.New(client)
+}
+
+func (c Config) client(cluster string) (client consul.Config, err error) {
+	client = consul.Config{Addr: c.Addr, Cluster: consul.ClusterName(cluster), Logger: c.Logger}
+	if c.TokenFile != "" {
+		client.TokenSource, err = c.watchToken()
 	}
-	return signed.New(signed.Config{Registry: next, Credentials: cfg.Credentials, Known: cfg.Known, Logger: cfg.Logger})
+	return client, err
+}
+
+// EmbeddedToken returns the token of the embedded registry, or "" if the cluster uses none.
+func (c Config) EmbeddedToken() (string, error) {
+	if c.IsConsul() || c.TokenFile == "" {
+		return "", nil
+	}
+	return readToken(c.TokenFile)
 }
 
 // Listen opens the embedded registry at cfg.Addr; requests are answered once its Run is called.

@@ -48,15 +48,39 @@ func openNodeCache(file string, log *slog.Logger) *nodeCache {
 		return c
 	}
 	durable.Sweep(filepath.Dir(file), filepath.Base(file))
-	text, err := keyfile.ReadPrivate(file, maxKnown)
-	if err == nil {
-		err = json.Unmarshal(text, &c.nodes)
-	}
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+	var err error
+	if c.nodes, err = readNodeCache(file); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		log.Warn("cannot read the cached node addresses; starting without them", "error", err)
-		c.nodes = nil
 	}
 	return c
+}
+
+func readNodeCache(file string) (nodes []cachedNode, err error) {
+	text, err := keyfile.ReadPrivate(file, maxKnown)
+	if err == nil {
+		err = json.Unmarshal(text, &nodes)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return nodes, nil
+}
+
+// CachedNodes returns the link addresses in a file of Config.Known, by name. A file that cannot be read has none.
+func CachedNodes(file string) map[string]string {
+	nodes, _ := readNodeCache(file)
+	return addressesOf(nodes)
+}
+
+// KnownNodes returns the link addresses of the nodes that are listed or may be members, by name.
+func (r *Registry) KnownNodes() map[string]string { return addressesOf(r.cache.current()) }
+
+func addressesOf(nodes []cachedNode) map[string]string {
+	addresses := make(map[string]string, len(nodes))
+	for _, n := range nodes {
+		addresses[n.Name] = n.LinkAddr
+	}
+	return addresses
 }
 
 // SetMembers names the cluster's members. An unlisted node that is not among them leaves the file of Config.Known.

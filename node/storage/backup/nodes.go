@@ -15,20 +15,20 @@ import (
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/store/blobstore"
-	"teahouse/registry"
 	"teahouse/registry/connect"
 )
 
-// reachWithin limits the wait for the registry, and that for the links to the nodes.
+// reachWithin limits the wait for the links to the nodes.
 const reachWithin = 15 * time.Second
 
 // DialNodes returns the ring: store of the nodes that the registry lists, until ctx ends. cfg needs a node certificate whose name
 // no node has. The caller does not register, and is no member.
 func DialNodes(ctx context.Context, cfg connect.Config) (blobstore.Store, error) {
-	addresses, err := findNodes(ctx, cfg)
+	nodes, err := connect.FollowNodes(ctx, cfg)
 	if err != nil {
 		return nil, err
 	}
+	addresses := nodes()
 	self := cfg.Credentials.Self()
 	if addresses[self.Name] != "" || self.Role != peer.RoleNode {
 		return nil, fmt.Errorf("--backup-certs has the certificate of %s; it needs a node certificate with a name of its own, such as teahouse-backup", self)
@@ -62,31 +62,6 @@ func DialNodes(ctx context.Context, cfg connect.Config) (blobstore.Store, error)
 	}
 	ring.SetMembers(members)
 	return ring, nil
-}
-
-// findNodes returns the nodes' link addresses by name.
-func findNodes(ctx context.Context, cfg connect.Config) (map[string]string, error) {
-	ctx, cancel := context.WithTimeout(ctx, reachWithin)
-	defer cancel()
-	reg, err := connect.Open(cfg)
-	if err != nil {
-		return nil, err
-	}
-	defer reg.Close()
-	snapshots, err := reg.Watch(ctx, registry.RoleNode)
-	if err != nil {
-		return nil, err
-	}
-	for snapshot := range snapshots {
-		addresses := make(map[string]string)
-		for _, node := range snapshot.Instances {
-			addresses[node.Name] = node.LinkAddr
-		}
-		if len(addresses) > 0 {
-			return addresses, nil
-		}
-	}
-	return nil, fmt.Errorf("the registry at %s does not answer, or lists no node", cfg.Addr)
 }
 
 func ask(ctx context.Context, conn *link.Conn, m *linkpb.Object) (*linkpb.ObjectReply, error) {
