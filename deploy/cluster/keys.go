@@ -14,6 +14,7 @@ import (
 
 	"teahouse/pkg/admin"
 	"teahouse/pkg/base/durable"
+	"teahouse/pkg/cluster/enroll"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/process/status"
@@ -120,7 +121,7 @@ func (k Keys) Issue(role, name string, life time.Duration) error {
 	return nil
 }
 
-// Provision fills the directory to with one process's credentials: its own certificate, and the files of k except the CA's.
+// Provision fills the directory to with one process's credentials: its own certificate, and the files of k except the CA's, the issuer's and the join tokens.
 // Only nodes get the session signing key and the files named "db.*", only gateways the TLS ticket keys, and only operators the
 // admin token. The files of k may be group-readable, as mounted secrets are; the copies are private to the process.
 func (k Keys) Provision(to, role, name string, life time.Duration) error {
@@ -142,6 +143,8 @@ func (k Keys) Provision(to, role, name string, life time.Duration) error {
 		case err != nil:
 			return fmt.Errorf("cluster: %w", err)
 		case !info.Mode().IsRegular(), f.Name() == peer.AuthorityFile, role != peer.RoleNode && (f.Name() == token.SecretFile || strings.HasPrefix(f.Name(), "db.")):
+			continue
+		case f.Name() == peer.IssuerFile, file == enroll.Keys(k).Token(peer.RoleNode), file == enroll.Keys(k).Token(peer.RoleGateway):
 			continue
 		case role != peer.RoleGateway && f.Name() == ticketKeysFile, role != peer.RoleAdmin && f.Name() == operatorsTokenFile:
 			continue

@@ -137,7 +137,7 @@ directory, unless --log-file is set.`,
 	cli.Group(root, "Scale and upgrade", addCommand(state), drainCommand(state), scaleCommand(state), upgradeCommand(state))
 	cli.Group(root, "Inject faults", killCommand(state), startCommand(state), wipeCommand(state))
 	cli.Group(root, "Develop a game", newCommand(), withProjectFlag(testCommand()))
-	cli.Group(root, "Deploy on servers", keygenCommand(), certificateCommand(), provisionCommand(), readyCommand(), ticketsCommand(), registryCommand(p))
+	cli.Group(root, "Deploy on servers", keygenCommand(), certificateCommand(), issuerCommand(), provisionCommand(), readyCommand(), ticketsCommand(), registryCommand(p))
 	shareStateFlag(root, state)
 	return withProjectFlag(root)
 }

@@ -15,6 +15,7 @@ import (
 
 	"teahouse/deploy/cluster"
 	"teahouse/gateway/front/certs"
+	"teahouse/pkg/cluster/enroll"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/process"
 	"teahouse/pkg/process/status"
@@ -109,12 +110,37 @@ process loads it without dropping connections. Roles: node, gateway, registry, a
 	return cmd
 }
 
+func issuerCommand() *cobra.Command {
+	var dir string
+	cmd := &cobra.Command{
+		Use: "issuer --dir DIR", Short: "Create the issuer and the join tokens of an existing cluster", Args: process.NoArgs,
+		Long: `Adds issuer.pem, node.token and gateway.token to a directory that has the cluster's authority.pem. Nodes that hold the issuer
+let other processes join with those tokens. To replace an issuer, first move the old issuer.pem out of the directory.`,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			keys := enroll.Keys(dir)
+			if keys.HasIssuer() {
+				return fmt.Errorf("%s already has %s; to replace it, move that file away first", dir, peer.IssuerFile)
+			}
+			if err := keys.AddIssuer(); err != nil {
+				return err
+			}
+			_, err := fmt.Fprintf(cmd.OutOrStdout(), "%s  for --keys of nodes\n%s  --join-token-file of nodes\n%s  --join-token-file of gateways\n",
+				filepath.Join(dir, peer.IssuerFile), keys.Token(peer.RoleNode), keys.Token(peer.RoleGateway))
+			return err
+		},
+	}
+	cmd.Flags().StringVar(&dir, "dir", "", "`DIR` created by keygen or by teahouse-node --init (required)")
+	cmd.MarkFlagRequired("dir")
+	return cmd
+}
+
 func provisionCommand() *cobra.Command {
 	var from, to string
 	cmd := &cobra.Command{
 		Use: "provision --from DIR --to DIR ROLE/NAME", Short: "Fill a directory with the credentials of one process", Args: cobra.ExactArgs(1),
 		Long: `For containers that start with mounted secrets. --from holds the output of keygen and any other files, such as the
-database DSN. --to receives a new certificate and private copies of those files, except the authority. Only nodes get
+database DSN. --to receives a new certificate and private copies of those files, except the authority, the issuer and
+the join tokens. Only nodes get
 the session signing key and files named "db.*"; only gateways get tls.tickets, and only admin gets admin.token. Run it
 again before the certificate expires, within two years.`,
 		Example: "  local provision --from /secrets --to /keys node/teahouse-node-0",

@@ -18,6 +18,7 @@ import (
 	"teahouse/gateway/front/certs"
 	"teahouse/pkg/base/setting"
 	"teahouse/pkg/base/value"
+	"teahouse/pkg/cluster/enroll"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/cluster/token"
@@ -37,6 +38,8 @@ type Flags struct {
 	tlsOnly           choice
 	tlsCerts, tlsKeys []string
 	adminCert         string
+	joining           enroll.Process
+	flags             *pflag.FlagSet
 	adjusted          chan Bounds // from Adjust; holds only the newest value
 }
 
@@ -45,9 +48,10 @@ func (f *Flags) Add(fs *pflag.FlagSet) {
 	f.adjusted = make(chan Bounds, 1)
 	f.cfg.Adjusted = f.adjusted
 	fs.StringVar(&f.certs, "certs", "", "`DIR` with this gateway's cluster certificate: tls.crt, tls.key, ca.crt")
-	setting.MarkRequired(fs, "certs")
+	setting.DescribeDefaultPath(fs, "certs", "the certificate from --join-token-file")
+	f.addJoin(fs)
 	fs.BoolVar(&f.insecure, "insecure-peers", false, "connect to nodes without mutual TLS; the nodes need the same flag; for benchmarks on one machine")
-	fs.StringVar(&f.cfg.Listen, "listen", "127.0.0.1:7700", "`HOST:PORT` to listen on for clients")
+	fs.StringVar(&f.cfg.Listen, "listen", "127.0.0.1:7700", "`HOST:PORT` to listen on for clients; a gateway that joins with a token and has a --domain uses :443 unless this is given")
 	fs.BoolVar(&f.cfg.ReusePort, "reuseport", false, "share the listen address with other gateways on this machine (SO_REUSEPORT)")
 	fs.StringVar(&f.cfg.Engine, "engine", "", "`KIND` of connection engine: epoll (Linux), or std with one goroutine per client")
 	setting.DescribeDefault(fs, "engine", "epoll where available")
@@ -67,7 +71,7 @@ func (f *Flags) Add(fs *pflag.FlagSet) {
 	fs.StringVar(&f.registry.Known, "known-nodes", "", "`FILE` that caches node addresses, so that the gateway can start while the registry is down")
 	setting.DescribeDefaultPath(fs, "known-nodes", "known-nodes.json in --certs, if writable")
 	fs.StringVar(&f.publicFile, "token-public-file", "", "`FILE` with the public keys that verify session tokens; reloaded when it changes")
-	setting.MarkRequired(fs, "token-public-file")
+	setting.DescribeDefaultPath(fs, "token-public-file", "those from the cluster; required with --certs")
 	fs.Var(&f.multiplier, "timeout-multiplier", "`FACTOR` from 1 to 10 for the timeouts that detect a failed peer, for slow hosts; failover takes that much longer. Use the same on all nodes and gateways")
 	fs.DurationVar(&f.flushWindow, "flush-window", link.DefaultFlushWindow, "`TIME` for which small writes to a busy node link are batched, at both ends, while a process is short of CPU; 0 = no batching")
 	fs.DurationVar(&f.drain, "drain", 10*time.Second, "at shutdown, `TIME` to keep serving clients while they move to other gateways; 0 = disconnect them at once")
@@ -322,7 +326,7 @@ func (f *Flags) config(logger *slog.Logger) (Config, io.Closer, error) {
 	}
 	f.registry.Credentials, f.registry.Insecure, f.registry.Logger = creds, f.insecure, logger
 	if f.registry.Known == "" {
-		f.registry.Known = filepath.Join(f.certs, "known-nodes.json")
+		f.registry.Known = filepath.Join(f.certs, knownFile)
 	}
 	reg, err := connect.Open(f.registry)
 	if err != nil {
@@ -330,7 +334,7 @@ func (f *Flags) config(logger *slog.Logger) (Config, io.Closer, error) {
 	}
 	cfg.Registry = reg
 	cfg.KeyFiles = append([]string{
-		f.registry.TokenFile, cfg.Status.TokenFile, cfg.Admin.TokenFile, f.tls.Tickets, filepath.Join(f.certs, "tls.key"), filepath.Join(f.adminCert, "tls.key"),
+		f.joining.TokenFile, f.registry.TokenFile, cfg.Status.TokenFile, cfg.Admin.TokenFile, f.tls.Tickets, filepath.Join(f.certs, "tls.key"), filepath.Join(f.adminCert, "tls.key"),
 	}, f.tlsKeys...)
 	return cfg, reg, nil
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"database/sql/driver"
+	"errors"
 	"fmt"
 	"log/slog"
 	"net"
@@ -23,6 +24,7 @@ import (
 	"teahouse/node/services/login"
 	"teahouse/node/shard"
 	"teahouse/node/storage/retention"
+	"teahouse/pkg/cluster/enroll"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
@@ -58,7 +60,11 @@ type Config struct {
 	RPCs    app.Handlers
 	Backend backend.Config
 	// Certs is the directory with the certificate that names this node and its cluster; see peer.Load.
-	Certs  string
+	Certs string
+	// Keys has the cluster's issuer, if this node is to let others join with tokens. Without Certs, the node then issues its own
+	// certificate, for Name.
+	Keys   enroll.Keys
+	Name   string
 	Zone   string // failure domain; a shard's replicas are placed in different zones if possible
 	Expect int    // number of nodes that bootstrap the cluster, the same on all of them; 0 = this node does not bootstrap
 
@@ -204,8 +210,11 @@ func (c Config) Check() error {
 }
 
 func (c Config) checkRequired() error {
+	if c.Certs == "" && !c.Keys.HasIssuer() {
+		return errors.New("host: the node has no certificate: start a cluster with --init, join one with --join and --join-token-file, or give --certs")
+	}
 	for _, required := range []struct{ name, flag, value string }{
-		{"Certs", "certs", c.Certs}, {"Registry", "registry", c.Registry.Addr}, {"Database", "db", c.Database},
+		{"Registry", "registry", c.Registry.Addr}, {"Database", "db", c.Database},
 		{"Data", "data", c.Data}, {"TokenKeyFile", "token-key-file", c.TokenKeyFile},
 	} {
 		if required.value == "" {

@@ -9,15 +9,16 @@ import (
 	"teahouse/node/membership/autoscale"
 	"teahouse/node/relay"
 	"teahouse/pkg/base/setting"
+	"teahouse/registry/connect"
 )
 
 // AddFlags adds a node's flags to f. Parsing them fills c.
 func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.Certs, "certs", "", "`DIRECTORY` with this node's certificate, which names the node and its cluster: tls.crt, tls.key, ca.crt")
-	setting.MarkRequired(f, "certs")
+	setting.DescribeDefaultPath(f, "certs", "one from the cluster's issuer")
 	f.StringVar(&c.Zone, "zone", "", "failure domain; a shard's replicas are placed in different zones where possible")
 	f.IntVar(&c.Expect, "expect", 0, "`NUMBER` of nodes that bootstrap a new cluster, the same on each of them; ignored once the cluster exists")
-	f.StringVar(&c.LinkListen, "link", "127.0.0.1:0", "`HOST:PORT` to listen on for gateways and other nodes")
+	f.StringVar(&c.LinkListen, "link", "127.0.0.1:0", "`HOST:PORT` to listen on for gateways and other nodes; without --certs, a node uses port "+connect.LinkPort+" of its address on the network of the other nodes or the database unless this is given")
 	f.BoolVar(&c.InsecurePeers, "insecure-peers", false, "turn off mutual TLS between the cluster's processes; for benchmarks on one machine")
 	c.Status.Listen = "127.0.0.1:0"
 	c.Status.AddFlags(f)
@@ -32,9 +33,9 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.RedisPasswordFile, "redis-password-file", "", "`FILE` with the Redis password, mode 0600")
 	c.RedisAccess.AddFlags(f)
 	f.StringVar(&c.Data, "data", "", "data `DIRECTORY`, used by this node only")
-	setting.MarkRequired(f, "data")
+	setting.DescribeDefaultPath(f, "data", ".teahouse/node in the home directory; required with --certs")
 	f.StringVar(&c.TokenKeyFile, "token-key-file", "", "`FILE` with the key that signs session tokens, mode 0600; reloaded when it changes")
-	setting.MarkRequired(f, "token-key-file")
+	setting.DescribeDefaultPath(f, "token-key-file", "session.key in --keys")
 	f.StringToIntVar(&c.Workers, "workers", nil, "`SIZES` of the worker pools for blocking calls, as logins=128,talks=16; each pool queues 64 jobs per worker, and a client gets BUSY when that queue is full or after 1 s in it")
 	setting.DescribeDefault(f, "workers", "tables and logins 64; lookups, boards, talks and objects 32; setups 4")
 	c.AddTableFlags(f)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"path/filepath"
 	"sync"
 	"sync/atomic"
 
@@ -27,6 +28,7 @@ import (
 	"teahouse/node/services/chat"
 	"teahouse/node/services/daily"
 	"teahouse/node/services/directory"
+	"teahouse/node/services/enrollment"
 	"teahouse/node/services/inventory"
 	"teahouse/node/services/login"
 	"teahouse/node/services/matches"
@@ -65,6 +67,9 @@ const (
 	mutesFile    = "mutes.json"       // the last known mutes and limit on public chat
 	viewFile     = "view.pb"          // the roster's cached copy of the cluster's members and shards
 )
+
+// KnownNodesFile returns the file in which the node with this data directory keeps the last addresses of all nodes.
+func KnownNodesFile(data string) string { return filepath.Join(data, knownFile) }
 
 // node is the assembled process.
 type node struct {
@@ -110,6 +115,8 @@ type node struct {
 	games       map[string]game.Game
 	scripts     scripts
 	creds       *peer.Credentials
+	issuer      *peer.Issuer // nil = this node gives no certificates to others
+	enrollment  *enrollment.Service
 	port        *peer.Port // the port that links and Raft share
 
 	catalog        catalog.Games
@@ -173,7 +180,7 @@ func Run(ctx context.Context, cfg Config) error {
 		if ctx.Err() != nil {
 			return nil
 		}
-		cfg.Logger.Warn("the node is restarting with an empty data directory", "node", cfg.Certs, "error", err)
+		cfg.Logger.Warn("the node is restarting with an empty data directory", "data", cfg.Data, "error", err)
 	}
 }
 
@@ -209,6 +216,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 		s.findCluster,
 		s.readDatabaseState,
 		s.openLinks,
+		s.openEntrance,
 		s.openRaft,
 	}
 	for _, step := range steps {

@@ -39,6 +39,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		operators.RebuildBoards = n.boards.Keeper.Rebuild
 	}
 	n.admin = admin.New(operators)
+	n.enrollment = n.newEnrollment()
 	n.tokenKeys = n.newTokenKeys()
 	n.traffic = traffic.New(traffic.Config{
 		Leads: n.member.ServesCoordinator, Propose: n.coord.DrainGateway,
@@ -66,6 +67,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 		},
 		{Name: "shards", GroupScope: wirepb.Scope_TABLE, Group: service.All(n.member.ToShard, shard.Methods()...), Run: n.space.Run},
 		{Name: "membership", Methods: n.member.Methods()},
+		{Name: "enrollment", Methods: n.enrollment.Methods()},
 		{Name: "admin", Methods: n.coord.Current(n.admin.Methods(), link.MethodEndTable, link.MethodCancelTable), Run: n.admin.Run},
 		{Name: "gateways", Methods: service.Methods{link.MethodPresent: n.present, link.MethodLive: service.Typed(n.live)}},
 		{Name: "connections", Methods: service.Methods{link.MethodConnections: service.Typed(n.listConnections)}},

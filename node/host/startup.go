@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"time"
 
@@ -63,14 +62,10 @@ func (s *startup) cluster() string { return s.creds.Self().Cluster }
 // new Raft server.
 func (s *startup) loadIdentity(context.Context) (err error) {
 	cfg := &s.cfg
-	s.creds, err = peer.Load(cfg.Certs, cfg.Logger)
-	if err != nil {
+	if err := s.loadCredentials(); err != nil {
 		return err
 	}
 	self := s.creds.Self()
-	if self.Role != peer.RoleNode {
-		return fmt.Errorf("host: the certificate in %s belongs to %s, not to a node; point --certs at a node's certificate directory", cfg.Certs, self)
-	}
 	s.signer, err = token.LoadSigner(cfg.TokenKeyFile)
 	if err != nil {
 		return err
@@ -163,7 +158,7 @@ func (s *startup) connectRedis(context.Context) error {
 func (s *startup) connectRegistry(context.Context) (err error) {
 	cfg := s.cfg.Registry
 	cfg.Credentials, cfg.Insecure, cfg.Logger = s.creds, s.cfg.InsecurePeers, s.cfg.Logger
-	cfg.Known, cfg.Connect = filepath.Join(s.cfg.Data, knownFile), s.cfg.Machine.Connect
+	cfg.Known, cfg.Connect = KnownNodesFile(s.cfg.Data), s.cfg.Machine.Connect
 	s.registry, err = connect.Open(cfg)
 	if err != nil {
 		return err
@@ -253,6 +248,9 @@ func (s *startup) readDatabaseState(ctx context.Context) error {
 		return err
 	}
 	if err := s.loadCarryover(ctx); err != nil {
+		return err
+	}
+	if err := s.acceptTokens(ctx); err != nil {
 		return err
 	}
 	return s.openMonitor(ctx, s.record) // last, because from here on calls wait for its verdict

@@ -20,6 +20,7 @@ import (
 	"teahouse/node/host"
 	"teahouse/node/storage/backup"
 	"teahouse/node/storage/carryover"
+	"teahouse/pkg/cluster/enroll"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/process"
 	"teahouse/pkg/store/blobstore"
@@ -27,9 +28,10 @@ import (
 )
 
 // backupSettings are the node's settings that say where its data is.
-const backupSettings = "certs db data archive min-free registry registry-token-file"
+const backupSettings = "certs keys db data archive min-free join registry registry-token-file"
 
-func backupCommand(p *process.Process, node *host.Config) *cobra.Command {
+func backupCommand(p *process.Process, j *joining) *cobra.Command {
+	node := j.cfg
 	var days int
 	var id identity
 	cmd := &cobra.Command{
@@ -39,12 +41,15 @@ have yet. It verifies those that it has. Then it deletes expired backups. Of the
 only the public ones of session tokens.
 
 Run it with a node's settings, as that node's user. It fetches the objects of other machines from their nodes, which needs
---backup-certs. If it cannot get every object, it keeps the backup as TIME-SUM.incomplete.db, and fails.`,
+the node's issuer or --backup-certs. If it cannot get every object, it keeps the backup as TIME-SUM.incomplete.db, and fails.`,
 		Example:     "  node backup /var/lib/teahouse-backup --config /etc/teahouse/teahouse.yaml",
 		Annotations: map[string]string{process.SettingsAnnotation: backupSettings},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if node.Database == "" || node.Certs+id.dir == "" {
-				return errors.New("--db and --certs are required: give the node's, or its --config")
+			if err := id.locateNode(j); err != nil {
+				return err
+			}
+			if node.Database == "" || !id.isKnown(node) {
+				return errors.New("give the node's --data if it was started with --init or --join, and otherwise its --db and --certs, or its --config")
 			}
 			ctx, cancel := context.WithCancel(cmd.Context())
 			defer cancel()
@@ -79,16 +84,43 @@ func dataOf(node *host.Config) []string {
 type identity struct{ dir string }
 
 func (id *identity) addFlag(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&id.dir, "backup-certs", "", "`DIRECTORY` with a node certificate that no node uses, for reaching the objects on other machines (default: backup in --certs)")
+	cmd.Flags().StringVar(&id.dir, "backup-certs", "", "`DIRECTORY` with a node certificate that no node uses, for reaching the objects on other machines (default: one from the node's issuer, or else backup in --certs)")
+}
+
+// locateNode completes the node's settings from its data directory. The default directory counts only if it has a node's keys.
+func (id *identity) locateNode(j *joining) error {
+	if j.cfg.Data == "" {
+		data, _ := enroll.DefaultData(peer.RoleNode) // without a home directory there is none
+		if id.dir != "" || j.cfg.Keys != "" || !enroll.Keys(filepath.Join(data, enroll.KeysDir)).HasIssuer() {
+			return nil
+		}
+	}
+	return j.loadStored()
+}
+
+func (id *identity) isKnown(node *host.Config) bool {
+	return node.Certs+id.dir != "" || node.Keys.HasIssuer()
 }
 
 // cluster returns the ID in the node's certificate, or else in the backup's.
 func (id *identity) cluster(p *process.Process, node *host.Config) (string, error) {
-	creds, err := peer.Load(cmp.Or(node.Certs, id.dir), p.Logger())
+	creds, err := id.load(cmp.Or(node.Certs, id.dir), p, node)
 	if err != nil {
 		return "", err
 	}
 	return creds.Self().Cluster, nil
+}
+
+// load returns the certificate in dir, unless the node has an issuer and --backup-certs is not given. It then issues one.
+func (id *identity) load(dir string, p *process.Process, node *host.Config) (*peer.Credentials, error) {
+	if id.dir != "" || !node.Keys.HasIssuer() {
+		return peer.Load(dir, p.Logger())
+	}
+	issuer, err := peer.LoadIssuer(string(node.Keys))
+	if err != nil {
+		return nil, err
+	}
+	return issuer.Credentials(peer.RoleNode, "teahouse-backup", p.Logger())
 }
 
 // nodes connects to the running nodes when its result is first called.
@@ -97,7 +129,10 @@ func (id *identity) nodes(ctx context.Context, p *process.Process, node *host.Co
 		dir := cmp.Or(id.dir, filepath.Join(node.Certs, "backup"))
 		registry := node.Registry
 		registry.Insecure, registry.Logger = node.InsecurePeers, p.Logger()
-		registry.Credentials, err = peer.Load(dir, p.Logger())
+		if node.Data != "" {
+			registry.Known = host.KnownNodesFile(node.Data)
+		}
+		registry.Credentials, err = id.load(dir, p, node)
 		if err != nil {
 			return nil, fmt.Errorf("it is not on this machine, and asking other nodes needs a certificate (teahouse-local provision --from KEYS --to %s node/teahouse-backup): %w", dir, err)
 		}
@@ -183,7 +218,8 @@ type restoreFlags struct {
 	dryRun  bool
 }
 
-func restoreCommand(p *process.Process, node *host.Config) *cobra.Command {
+func restoreCommand(p *process.Process, j *joining) *cobra.Command {
+	node := j.cfg
 	var r restoreFlags
 	cmd := &cobra.Command{
 		Use: "restore [BACKUP]", Short: "Restore the database and all objects, for new nodes to start on", Args: cobra.MaximumNArgs(1),
@@ -201,6 +237,9 @@ which sets the node's Raft data aside and needs no BACKUP.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, cancel := context.WithCancel(cmd.Context())
 			defer cancel()
+			if err := r.id.locateNode(j); err != nil {
+				return err
+			}
 			r.target.Out = cmd.OutOrStdout()
 			plan, err := r.plan(ctx, p, node, args)
 			if err != nil {
@@ -259,7 +298,8 @@ func (r *restoreFlags) selectParts(node *host.Config, hasBackup bool) error {
 		r.target.Database = dsn
 	}
 	dsnFile := strings.TrimPrefix(node.Database, "file:")
-	r.target.Stay = append(gormstore.SQLiteFiles(dsn), dsnFile, node.Certs, r.id.dir, node.TokenKeyFile, node.Registry.TokenFile, node.Queues)
+	r.target.Stay = append(gormstore.SQLiteFiles(dsn), dsnFile, node.Certs, r.id.dir, node.TokenKeyFile, node.Registry.TokenFile, node.Queues,
+		string(node.Keys), filepath.Join(node.Data, enroll.NameFile))
 	return nil
 }
 
@@ -280,7 +320,7 @@ func (r *restoreFlags) plan(ctx context.Context, p *process.Process, node *host.
 		cluster = b.Cluster
 	}
 	var nodes func() (blobstore.Store, error)
-	if node.Certs+r.id.dir != "" {
+	if r.id.isKnown(node) {
 		cluster, err = r.id.cluster(p, node)
 		if err != nil {
 			return nil, err

@@ -4,8 +4,8 @@ import "teahouse/pkg/process"
 
 // flagGroups are the sections of --help.
 var flagGroups = []process.FlagGroup{
-	{Title: "Common", Flags: "config print-config certs token-key-file registry data db"},
-	{Title: "Cluster", Flags: "token-* registry* consul* link advertise expect zone give-up-after shrink-after stop-wait timeout-multiplier idle-after-drain full-at cores overcommit max-tables max-shard-tables shards-per-node commit-interval async-teardown"},
+	{Title: "Common", Flags: "config print-config init join join-token-file data db"},
+	{Title: "Cluster", Flags: "name keys certs token-* registry* consul* link advertise expect zone give-up-after shrink-after stop-wait timeout-multiplier idle-after-drain full-at cores overcommit max-tables max-shard-tables shards-per-node commit-interval async-teardown"},
 	{Title: "Storage", Flags: "sync min-free archive*"},
 	{Title: "Database", Flags: "db-* keep unsettled workers"},
 	{Title: "Redis", Flags: "redis*"},

@@ -16,7 +16,6 @@ import (
 	"teahouse/node/app"
 	"teahouse/node/host"
 	"teahouse/node/program/drained"
-	"teahouse/pkg/admin/cli"
 	"teahouse/pkg/base/teardown"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/game"
@@ -36,17 +35,20 @@ func CommandWith(rpcs app.Handlers, games ...game.Game) func(*process.Process) *
 		cfg := host.Config{RPCs: rpcs, Games: games}
 		var async teardown.Options
 		var idle bool
+		var join *joining
 		p.Role = peer.RoleNode
 		cmd := &cobra.Command{
-			Use:   "node --certs DIR --data DIR --db DATABASE --token-key-file FILE",
+			Use:   "node --init --db DATABASE | --join HOST --join-token-file FILE",
 			Short: "Run a game node of a Teahouse cluster",
 			Long: `Runs a game node of a Teahouse cluster. It hosts tables and replicates them to the other nodes.
 
-Nodes find each other through the registry. The first --expect nodes bootstrap the cluster together and are
-recorded in the database. Generate keys and certificates with "teahouse-local keygen".
+The first node starts a cluster with --init, and writes node.token and gateway.token. Every other node joins with --join and
+the former, and gets its certificate and the cluster's settings. Alternatively, each node has --certs from "teahouse-local keygen"
+and a --registry, and the first --expect nodes bootstrap the cluster together.
+
 The first SIGTERM or SIGINT shuts the node down gracefully, once the cluster can spare it or after --stop-wait; a second one
 stops it immediately. SIGHUP reopens the log file and rereads --config.`,
-			Example: "  teahouse-node --config teahouse.yaml\n  teahouse-node --config teahouse.yaml --print-config",
+			Example: "  teahouse-node --init --db file:db.dsn\n  teahouse-node --join 10.0.0.1 --join-token-file node.token\n  teahouse-node --config teahouse.yaml --print-config",
 			Args:    process.NoArgs,
 			RunE: func(cmd *cobra.Command, _ []string) error {
 				if gormstore.ShowsPassword(cfg.Database) && strings.Contains(strings.Join(os.Args, " "), cfg.Database) {
@@ -59,6 +61,9 @@ stops it immediately. SIGHUP reopens the log file and rereads --config.`,
 				cfg.Logger, cfg.LogFile, cfg.Exit = p.Logger(), p.Log.File, p.Exit
 				cfg.Ready = func(map[string]string) { p.Notify("READY=1") }
 				defer context.AfterFunc(cmd.Context(), func() { p.Notify("STOPPING=1") })()
+				if err := join.prepare(cmd.Context()); err != nil || cmd.Context().Err() != nil {
+					return err
+				}
 				err := host.Run(cmd.Context(), cfg)
 				left := err == nil || errors.Is(err, host.ErrRemoved)
 				if idle && left && cmd.Context().Err() == nil {
@@ -70,10 +75,11 @@ stops it immediately. SIGHUP reopens the log file and rereads --config.`,
 			PostRunE: func(*cobra.Command, []string) error { return cfg.Check() },
 		}
 		cfg.AddFlags(cmd.Flags())
+		join = addJoinFlags(&cfg, cmd.Flags())
 		async.AddFlags(cmd.Flags())
 		cmd.Flags().BoolVar(&idle, "idle-after-drain", false, "after a drain, keep running as live but not ready instead of exiting; for containers that restart whenever they exit")
 		process.GroupFlags(cmd, flagGroups...)
-		cmd.AddCommand(cli.New(nil), backupCommand(p, &cfg), restoreCommand(p, &cfg), databaseCommand(p), checkMatchesCommand(p, games), checkTablesCommand(p, games))
+		cmd.AddCommand(adminCommand(join), backupCommand(p, join), restoreCommand(p, join), databaseCommand(p), checkMatchesCommand(p, games), checkTablesCommand(p, games))
 		return cmd
 	}
 }

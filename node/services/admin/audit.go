@@ -69,6 +69,12 @@ func (s *Service) Audited(m link.Method, handle service.Handler) service.Handler
 	}
 }
 
+// Record writes an entry that no operator's call stands for, such as a join. It blocks for up to queryTimeout.
+func (s *Service) Record(d store.Deed) {
+	s.begin(&d)
+	s.store(queryTimeout, d)
+}
+
 // AuditedHTTP records every request that is not a read. The handler may improve the entry with Describe.
 func (s *Service) AuditedHTTP(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -83,8 +89,7 @@ func (s *Service) AuditedHTTP(next http.Handler) http.Handler {
 			if status >= http.StatusBadRequest {
 				d.Outcome, d.Detail = wirepb.Code_BAD_REQUEST.String(), cmp.Or(d.Detail, http.StatusText(status))
 			}
-			s.begin(d)
-			s.store(queryTimeout, *d)
+			s.Record(*d)
 		}}
 		next.ServeHTTP(out, r.WithContext(context.WithValue(r.Context(), entryKey{}, d)))
 		out.once(http.StatusOK)

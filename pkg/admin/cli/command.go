@@ -30,7 +30,7 @@ func New(own func(context.Context) (admin.Cluster, error)) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "admin", Short: "Manage a running cluster: nodes, shards, queues and players", Args: process.NoArgs,
 		Long: `Inspects or changes a running cluster, with no downtime. It connects to the admin listener of any gateway
-(gateway --admin HOST:PORT --admin-cert DIR). Every change is recorded; "admin audit" shows the log.`,
+(gateway --admin HOST:PORT --admin-cert DIR), or without --server, to the cluster whose keys are on this machine. Every change is recorded; "admin audit" shows the log.`,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	flags := cmd.PersistentFlags()
@@ -38,7 +38,7 @@ func New(own func(context.Context) (admin.Cluster, error)) *cobra.Command {
 	flags.StringVar(&t.tokenFile, "token-file", "", "`FILE` with the admin token for --server, mode 0600; of several, the first without a scope (default: $"+tokenFileVariable+")")
 	Group(cmd, "Inspect the cluster", healthCommand(t), membersCommand(t), shardsCommand(t), movesCommand(t), planCommand(t), checkCommand(t))
 	Group(cmd, "Nodes", drainCommand(t), undrainCommand(t), replaceCommand(t), weighCommand(t), zoneCommand(t),
-		joinsCommand(t), admissionCommand(t), admitCommand(t))
+		tokensCommand(t), joinsCommand(t), admissionCommand(t), admitCommand(t))
 	Group(cmd, "Shards and the coordinator", transferCommand(t), moveCommand(t), retireCommand(t), lostCommand(t), holdCommand(t), votersCommand(t))
 	Group(cmd, "Players and queues", append(playerCommands(t), whyCommand(t), muteCommand(t), announceCommand(t), placeCommand(t), queuesCommand(t))...)
 	Group(cmd, "Games and tables", gamesCommand(t), matchesCommand(t), endTableCommand(t))

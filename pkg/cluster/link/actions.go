@@ -99,6 +99,13 @@ func distrustAction(m *linkpb.Distrust) string {
 	return "revoke, the certificate " + m.Certificate.GetSerial()
 }
 
+func joinTokensAction(m *linkpb.JoinTokens) string {
+	lasts := time.Duration(m.LastsMs) * time.Millisecond
+	return option(m.Create != "", fmt.Sprintf("tokens create %.16s", m.Create)+option(lasts != 0, fmt.Sprint(" --for ", lasts))) +
+		option(m.Expire != "", fmt.Sprintf("tokens expire %.16s", m.Expire)+option(lasts != 0, fmt.Sprint(" --in ", lasts))) +
+		option(m.Revoke != "", fmt.Sprintf("tokens revoke %.16s", m.Revoke))
+}
+
 func drainGatewayAction(m *linkpb.DrainGateway) string {
 	return option(!m.DryRun, fmt.Sprintf("gateway %sdrain %.64s%s", option(m.Undo, "un"), m.Gateway, option(m.Force, " --force")))
 }

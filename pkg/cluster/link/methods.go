@@ -116,6 +116,10 @@ const (
 
 	MethodRebalanceGateways = "cluster.rebalance-gateways" // RebalanceGateways, from an operator to the coordinator's leader
 
+	// enroll.proto has their messages:
+	MethodEnroll     = "cluster.enroll"      // Enroll, from a node to the coordinator's leader
+	MethodJoinTokens = "cluster.join-tokens" // JoinTokens, from an operator to the coordinator's leader
+
 	// health.proto has their messages:
 	MethodHealth     = "cluster.health"      // HealthQuery, from an operator to any node
 	MethodNodeReport = "cluster.node-report" // no payload, from a node to any other
@@ -153,6 +157,7 @@ var methods = []Method{
 	{Name: MethodOffer, Caller: peer.RoleNode, Target: ToGroup},
 	{Name: MethodEnded, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
 	{Name: MethodJoin, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
+	{Name: MethodEnroll, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
 	{Name: MethodStop, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
 	{Name: MethodRelay, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
 	{Name: MethodEnter, Caller: peer.RoleNode, Target: ToCoordinator, Mutates: true},
@@ -227,6 +232,7 @@ var methods = []Method{
 	{Name: MethodRemoveAnnouncement, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.RemoveAnnouncement), Reply: new(linkpb.RemoveAnnouncementReply), Mutates: true, action: described(removeAnnouncementAction)},
 	{Name: MethodPublicChat, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.PublicChat), Reply: new(linkpb.PublicChat), Mutates: true, action: described(publicChatAction)},
 	{Name: MethodEvidence, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.Evidence), Reply: new(linkpb.EvidenceReply)},
+	{Name: MethodJoinTokens, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.JoinTokens), Reply: new(linkpb.JoinTokensReply), Mutates: true, action: described(joinTokensAction)},
 	{Name: MethodWhy, Caller: peer.RoleAdmin, Target: ToCoordinator},
 	{Name: MethodSeat, Caller: peer.RoleAdmin, Target: ToShard},
 	{Name: MethodSpare, Caller: peer.RoleAdmin, Target: ToGroup},

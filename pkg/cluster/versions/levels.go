@@ -127,6 +127,8 @@ const (
 	Holders Feature = Fairness
 	// Audiences lets the rules say who gets a seat's signals and table chat.
 	Audiences Feature = Fairness
+	// JoinTokens lets processes join with a token. Their certificates are from the cluster's issuer, which earlier releases reject.
+	JoinTokens Feature = Fairness
 )
 
 const (

@@ -100,6 +100,7 @@ func (c *carrier) run(cluster string) (string, error) {
 		{"revoked logins", c.carryRevocations},
 		{"revoked certificates", func() error { return c.raiseMarks(certificateMark) }},
 		{"withdrawn token keys", func() error { return c.raiseMarks(TokenKeyMarks) }},
+		{"revoked join tokens", func() error { return c.raiseMarks(joinLimitMarks) }},
 		{"revoked S3 keys", func() error { return c.dropRevoked(&bucketKey{}, "access", "made_ms") }},
 		{"disabled replay links", func() error { return c.dropRevoked(&link{}, "token", "at_ms") }},
 		{"removed names", c.carryNames},
@@ -356,7 +357,7 @@ func (c *carrier) raiseMarks(prefix string) error {
 			if err := replaceMarks(c.to, m); err != nil {
 				return err
 			}
-			if prefix == certificateMark || m.Reached == TokenKeyWithdrawn {
+			if prefix != TokenKeyMarks || m.Reached == TokenKeyWithdrawn {
 				c.revocations++
 			}
 		}
