@@ -53,7 +53,7 @@ func (h history) say(c *link.Conn, a *linkpb.Announce) {
 }
 
 func (h history) list(c *link.Conn, number uint64, names ...string) {
-	list := &linkpb.Members{Number: number}
+	list := &linkpb.Members{Number: number, Shards: uint32(len(names))}
 	for _, name := range names {
 		list.Members = append(list.Members, &linkpb.Member{Name: name, Weight: 1})
 	}
@@ -81,7 +81,8 @@ func TestGatewayFollowsAClusterThatWasPutBack(t *testing.T) {
 			h.expect(link.Route{Term: 9}, 20, false)
 			time.Sleep(rollbackAfter)
 			h.expect(link.Route{Node: "b", Term: 3}, number, true)
-			if names := h.up.Routes().Names(); !slices.Equal(names, []string{"b"}) || len(h.sink.led) != 2 || len(h.sink.members) != 2 {
+			// The sessions hear of both leaders, and of the shard that is gone.
+			if names := h.up.Routes().Names(); !slices.Equal(names, []string{"b"}) || len(h.sink.led) != 3 || len(h.sink.members) != 2 {
 				h.t.Errorf("the members are %v, after %d leaders and %d lists", names, len(h.sink.led), len(h.sink.members))
 			}
 			h.sink.rollbacks.Store(0)
@@ -110,9 +111,15 @@ func TestOutdatedNodeIsNoRollback(t *testing.T) {
 		h.expect(link.Route{Node: "b", Term: 10}, 20, false)
 
 		h.say(h.a, &linkpb.Announce{Term: 9})
+		h.list(h.a, 19, "a", "b")
 		h.nodes["a"].kill()
 		h.nodes["b"].kill()
 		time.Sleep(2 * rollbackAfter)
 		h.expect(link.Route{Term: 10}, 20, false)
+		h.up.mu.Lock()
+		defer h.up.mu.Unlock()
+		if lists := h.up.rollback.lists; len(lists) > 0 {
+			h.t.Errorf("the lists of nodes that are gone are kept: %v", lists)
+		}
 	})
 }

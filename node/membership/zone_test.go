@@ -13,6 +13,7 @@ import (
 	problem "teahouse/pkg/admin/health"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/simnet"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 )
@@ -36,6 +37,16 @@ func TestZoneSettingTakesEffectAtEachStart(t *testing.T) {
 			}
 		}
 		newDisk := func() { m.dir, m.logs = c.TempDir(), vfs.NewMem() }
+		interrupted := func() {
+			m.zone = "up"
+			c.net.Between("node-2", "node-1", simnet.Line{Break: simnet.Reset})
+			c.net.Between("node-2", "node-3", simnet.Line{Break: simnet.Reset})
+			c.start("node-2")
+			time.Sleep(time.Second)
+			c.stop("node-2")
+			c.net.Between("node-2", "node-1", simnet.Line{})
+			c.net.Between("node-2", "node-3", simnet.Line{})
+		}
 		for _, step := range []struct {
 			what          string
 			before        func()
@@ -47,6 +58,7 @@ func TestZoneSettingTakesEffectAtEachStart(t *testing.T) {
 			{"overridden in release 0.10.0", asAfterAnUpgrade, "west", "north"},
 			{"changed after an override", func() {}, "east", "east"},
 			{"on a new disk", newDisk, "south", "south"},
+			{"changed at a start that reached no leader", interrupted, "up", "up"},
 			{"removed", func() {}, "", ""},
 			{"added in release 0.10.0", asAfterAnUpgrade, "west", "west"},
 		} {

@@ -18,3 +18,22 @@ func TestVotersSurviveAZone(t *testing.T) {
 		}
 	}
 }
+
+// An unfit member counts towards five voters only while it hosts a replica and has not failed.
+func TestVotersOfUnfitMembers(t *testing.T) {
+	for _, test := range []struct {
+		hosts, failed bool
+		want          int
+	}{{true, false, 5}, {true, true, 3}, {false, false, 3}} {
+		c := Cluster{Members: []Member{{Name: "unfit", Failed: test.failed}}}
+		for i := range 6 {
+			c.Members = append(c.Members, Member{Name: fmt.Sprint(i), Fit: true})
+		}
+		if test.hosts {
+			c.Voters = []string{"unfit"}
+		}
+		if got := newPlanner(c).votes(); got != test.want {
+			t.Errorf("%+v: %d voters", test, got)
+		}
+	}
+}

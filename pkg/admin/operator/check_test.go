@@ -65,6 +65,9 @@ func TestCheckRefusesAQuorumThatNeedsAPausingNode(t *testing.T) {
 			if check, err := l.Check(t.Context(), "a"); err != nil || strings.Join(check.Stops, "; ") != c.want || !strings.Contains(check.ZoneRisk, "north") {
 				t.Errorf("%+v, %v", check, err)
 			}
+			if _, err := l.Check(t.Context(), "typo"); err == nil || !strings.Contains(err.Error(), "unknown node") {
+				t.Errorf("the check of a typo: %v", err)
+			}
 		})
 	}
 }
