@@ -59,6 +59,9 @@ func (s *Service) answer(ctx context.Context, req enroll.Request, cert *x509.Cer
 	if !s.attempts.allow(from) {
 		return postpone("too many attempts from %s", from)
 	}
+	if s.cfg.Cluster.IsRevoked(s.cfg.Issuer.Serial()) {
+		return refuse("the issuer that this token or certificate is from has been revoked; join with a token of the cluster's new issuer")
+	}
 	key, isEd25519 := cert.PublicKey.(ed25519.PublicKey)
 	if !isEd25519 {
 		return refuse("the key is not an Ed25519 key")
