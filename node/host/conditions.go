@@ -31,6 +31,7 @@ const skipShown = time.Hour
 func (n *node) observe(c *health.Conditions, disk *diskWatch) {
 	s := n.figures()
 	n.member.Observe(c)
+	n.load.Observe(c)
 	if n.transport.Pauses().Within(2*time.Second) > 0 { // the latest syncs may include that pause
 		disk.seen = s.Raft.Synced
 	}

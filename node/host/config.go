@@ -17,7 +17,7 @@ import (
 	"teahouse/node/coordinator/outbox"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/host/address"
-	"teahouse/node/membership/autoscale"
+	"teahouse/node/load/size"
 	"teahouse/node/relay"
 	"teahouse/node/runtime/workers"
 	"teahouse/node/services/backend"
@@ -296,7 +296,7 @@ func (c Config) withDefaults() (Config, error) {
 		return c, fmt.Errorf("host: --stop-wait %v: must not be negative", c.StopWait)
 	}
 	if c.ShrinkAfter <= 0 {
-		c.ShrinkAfter = autoscale.DefaultShrinkAfter
+		c.ShrinkAfter = size.DefaultShrinkAfter
 	}
 	if c.GiveUpAfter == 0 {
 		c.GiveUpAfter = defaultGiveUpAfter

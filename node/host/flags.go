@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"teahouse/node/membership/autoscale"
+	"teahouse/node/load/size"
 	"teahouse/node/relay"
 	"teahouse/pkg/base/setting"
 	"teahouse/registry/connect"
@@ -44,7 +44,7 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 // AddTableFlags adds the flags that have the same values on all nodes of a cluster, so that programs that
 // start a whole cluster can offer them too.
 func (c *Config) AddTableFlags(f *pflag.FlagSet) {
-	c.Sync, c.ShrinkAfter = true, autoscale.DefaultShrinkAfter
+	c.Sync, c.ShrinkAfter = true, size.DefaultShrinkAfter
 	c.Pool.AddFlags(f)
 	c.Commit.AddFlags(f)
 	c.Backend.AddFlags(f)

@@ -12,6 +12,8 @@ import (
 	"teahouse/node/coordinator/state"
 	"teahouse/node/host/catalog"
 	"teahouse/node/host/diskspace"
+	"teahouse/node/load"
+	"teahouse/node/load/measure"
 	"teahouse/node/membership"
 	"teahouse/node/membership/roster"
 	"teahouse/node/relay"
@@ -19,7 +21,6 @@ import (
 	"teahouse/node/runtime/ingress"
 	"teahouse/node/runtime/remote"
 	"teahouse/node/runtime/service"
-	"teahouse/node/runtime/usage"
 	"teahouse/node/runtime/workers"
 	"teahouse/node/runtime/workwatch"
 	"teahouse/node/services/admin"
@@ -95,6 +96,7 @@ type node struct {
 	restorer    *restore.Restorer
 	packs       *packs.Keeper   // nil = archives stay in the database
 	objects     *objects.Store  // nil = the archive store is not the nodes' own ring
+	objectQuota int64           // of this node's part of that ring, in bytes; 0 = none
 	ownObjects  blobstore.Store // the part of the object store that the node reaches without others; nil = there is none
 	buckets     *buckets.Server // nil = there is no object store
 	asked       *workers.Pool   // serves other nodes' object requests
@@ -141,7 +143,8 @@ type node struct {
 	disk      *raftstore.Disk
 	space     *diskspace.Monitor
 	db        *dbmonitor.Monitor // says whether the node may use store
-	meter     *usage.Meter
+	meter     *measure.Meter
+	load      *load.Service
 	signals   *relay.Node
 
 	settlements, scriptCalls workwatch.Watch

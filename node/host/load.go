@@ -8,12 +8,14 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"teahouse/node/membership/headroom"
-	"teahouse/node/runtime/usage"
+	"teahouse/node/load"
+	"teahouse/node/load/decide"
+	"teahouse/node/load/measure"
+	"teahouse/pkg/game"
 )
 
 // DefaultFullAt is the default of Capacity.FullAt.
-const DefaultFullAt = headroom.DefaultFull
+const DefaultFullAt = load.DefaultFull
 
 // Capacity says how much a node can carry.
 type Capacity struct {
@@ -60,7 +62,7 @@ func (c Capacity) Check() error {
 
 func (c Capacity) fullAt() float64 { return cmp.Or(c.FullAt, DefaultFullAt) }
 
-// limit applies Cores to a usage.Config.CPU.
+// limit applies Cores to a measure.Config.CPU.
 func (c Capacity) limit(cpu func() (used, waited time.Duration, cores float64)) func() (used, waited time.Duration, cores float64) {
 	return func() (used, waited time.Duration, cores float64) {
 		used, waited, cores = cpu()
@@ -77,7 +79,7 @@ type Load struct {
 	Workers     map[string]float64 `json:"workers,omitempty" metric:"label=game" help:"Use of a scripted game's workers on this node, from 0 to 1."`
 }
 
-func (n *node) load() *Load {
+func (n *node) loadStatus() *Load {
 	u := n.meter.Report()
 	if u == nil {
 		return nil
@@ -95,23 +97,58 @@ func (n *node) load() *Load {
 	return l
 }
 
-func (n *node) newMeter() *usage.Meter {
-	cfg := usage.Config{
-		CPU: n.cfg.Machine.CPU, Scripts: make(map[string]usage.Workers), Waits: make(map[string]func() time.Duration),
+func (n *node) newMeter() *measure.Meter {
+	cfg := measure.Config{
+		CPU: n.cfg.Machine.CPU, Scripts: make(map[string]measure.Workers), Waits: make(map[string]func() time.Duration),
 		Paused: func(within time.Duration) time.Duration { return n.transport.Pauses().Within(within) }, // the transport is made later
+		Stored: n.stored,
 	}
 	if cfg.CPU == nil {
-		cfg.CPU = usage.ProcessCPU(n.scripts.processes)
+		cfg.CPU = measure.ProcessCPU(n.scripts.processes)
 	}
 	cfg.CPU = n.cfg.Capacity.limit(cfg.CPU)
 	for _, pool := range n.scripts {
 		cfg.Scripts[pool.Describe().Name] = pool
-		cfg.Waits[pool.Describe().Name] = usage.WorkerWaits(pool.Processes)
+		cfg.Waits[pool.Describe().Name] = measure.WorkerWaits(pool.Processes)
 	}
-	if w, measured := n.cfg.Machine.Worker.(usage.Workers); measured {
+	if w, measured := n.cfg.Machine.Worker.(measure.Workers); measured {
 		cfg.Scripts[n.cfg.Machine.Worker.Describe().Name] = w
 	}
-	return usage.New(cfg)
+	return measure.New(cfg)
+}
+
+// stored implements measure.Config.Stored.
+func (n *node) stored() measure.Stored {
+	s := measure.Stored{MatchMemory: make(map[uint32]float64)}
+	for _, r := range n.member.Replicas() {
+		if part := r.Shard.MatchMemory(); part > 0 {
+			s.MatchMemory[uint32(r.Group.ID())] = part
+		}
+	}
+	if n.objects != nil {
+		bytes := n.objects.Stats().Bytes
+		space := bytes + max(0, int64(n.space.Free())-2*n.cfg.MinFree) // as in openRing
+		s.ObjectBytes, s.ObjectSpace = uint64(bytes), uint64(min(space, cmp.Or(n.objectQuota, space)))
+	}
+	return s
+}
+
+func (n *node) newLoad() *load.Service {
+	return load.New(load.Config{
+		Settings:    decide.Settings{Full: n.cfg.Capacity.fullAt(), Overcommit: n.cfg.Overcommit, ShrinkAfter: n.cfg.ShrinkAfter},
+		Coordinator: n.coord, Leads: n.member.ServesCoordinator, Logger: n.log,
+		Leader:     func(id game.GroupID) string { return n.peers.Leader(id) }, // the links are made later
+		InRegistry: func() bool { return !n.proposals().Degraded },
+	})
+}
+
+// nodesWanted returns the number of nodes that the cluster wants, or nil if this node does not know it.
+func (n *node) nodesWanted() *uint32 {
+	wanted := n.load.Wanted()
+	if wanted == nil {
+		return nil
+	}
+	return new(wanted.Count)
 }
 
 func (all scripts) processes() (pids []int) {

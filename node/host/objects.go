@@ -136,7 +136,7 @@ func (n *node) openRing(ctx context.Context, quota int64, earlier objects.Earlie
 	if err != nil {
 		return nil, err
 	}
-	n.ownObjects = disk
+	n.ownObjects, n.objectQuota = disk, quota
 	n.objects, err = objects.New(objects.Config{Self: n.name, Disk: disk, Ask: n.askObject, Vacated: n.vacated, Stopping: n.member.Going, Logger: n.log})
 	return n.objects, err
 }

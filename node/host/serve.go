@@ -20,7 +20,7 @@ func (n *node) serve(ctx context.Context, reg registry.Registry, self registry.I
 		Raft: n.raft, Ingress: n.in, Peers: n.peers, Coordinator: n.coord, Roster: n.roster, Transport: n.transport, Port: n.port,
 		Work: n.pool, Lookups: n.lookup, Handlers: n.services.Handlers, Void: n.voidLost, CopiesObjects: n.copiesObjects,
 		Restorer: n.restorer, Fence: n.store.Matches.FenceTable, Describe: n.describe, CompareWork: n.compareWork, SecureObjects: n.secureObjects,
-		InRegistry: func() bool { return !n.proposals().Degraded }, FullAt: n.cfg.Capacity.FullAt,
+		Load: n.load,
 	})
 	tasks := membership.Tasks{
 		Services: []func(context.Context) error{n.page.watch, n.adviseOnStart}, Started: n.page.started, AsMember: n.servePassage,

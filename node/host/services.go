@@ -40,7 +40,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 	}
 	n.admin = admin.New(operators)
 	n.enrollment = n.newEnrollment()
-	n.tokenKeys = n.newTokenKeys()
+	n.tokenKeys, n.load = n.newTokenKeys(), n.newLoad()
 	n.traffic = traffic.New(traffic.Config{
 		Leads: n.member.ServesCoordinator, Propose: n.coord.DrainGateway,
 		Members: func() *linkpb.Members { return n.coord.View().Members },
@@ -128,7 +128,8 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 			Name: "database monitor", Run: n.db.Run, Methods: service.Methods{link.MethodBeacon: service.Typed(n.db.Handle)},
 			Status: func(s *Status) { s.DatabaseBehind = n.db.Behind() },
 		},
-		{Name: "usage", Run: n.meter.Run, Status: func(s *Status) { s.Load, s.Signals = n.load(), n.signals.Stats() }},
+		{Name: "usage", Run: n.meter.Run, Status: func(s *Status) { s.Load, s.Signals = n.loadStatus(), n.signals.Stats() }},
+		{Name: "load", Run: n.load.Run, Status: func(s *Status) { s.NodesWanted = n.nodesWanted() }},
 		{Name: "settlement watch", Run: n.settlements.Run},
 		{Name: "script watch", Run: n.scriptCalls.Run},
 		{Name: "retention settings", Run: n.keep.Run},

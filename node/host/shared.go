@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"teahouse/node/membership/autoscale"
+	"teahouse/node/load/size"
 )
 
 // sharedSettings returns the settings that all nodes must agree on, for admin health to compare.
@@ -38,7 +38,7 @@ func (c Config) shared() map[string]string {
 		"overcommit": c.Overcommit, "full-at": c.Capacity.fullAt(),
 		"max-tables": cmp.Or(c.MaxTables, 100_000), "max-matches": cmp.Or(c.MatchLimits.Cluster, 200_000),
 		"max-shard-matches": cmp.Or(c.MatchLimits.Shard, 100_000), "max-address-matches": cmp.Or(c.MatchLimits.Address, 2000),
-		"max-shard-match-bytes": cmp.Or(c.MatchLimits.ShardBytes, 512<<20), "shrink-after": cmp.Or(c.ShrinkAfter, autoscale.DefaultShrinkAfter),
+		"max-shard-match-bytes": cmp.Or(c.MatchLimits.ShardBytes, 512<<20), "shrink-after": cmp.Or(c.ShrinkAfter, size.DefaultShrinkAfter),
 
 		"no-guest-login": b.NoGuests, "no-password-login": b.NoPasswords,
 		"webhook-url": digest(b.WebhookURL), "webhook-backlog": cmp.Or(b.WebhookBacklog, 1_000_000),

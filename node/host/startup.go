@@ -112,7 +112,7 @@ func (s *startup) newMembership(context.Context) error {
 		Name: n.name, Server: n.server, Zone: cfg.Zone, Data: cfg.Data, Disk: n.disk, Expect: cfg.Expect, GiveUpAfter: cfg.GiveUpAfter,
 		Levels: cfg.levels(), Versions: n.versions, NewShard: n.newShard, OnMembers: n.onMembers, KeepsObjects: n.keepsObjects,
 		Waits: n.page.waits, Stores: n.stores, Traffic: func() *linkpb.Traffic { return n.traffic.Summary() }, Logger: n.log,
-		Usage: n.meter.Report, ShrinkAfter: cfg.ShrinkAfter, Overcommit: cfg.Overcommit,
+		Usage: n.meter.Report,
 	})
 	return nil
 }

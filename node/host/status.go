@@ -280,7 +280,7 @@ func (n *node) figures() Status {
 		s.Groups = 1 + len(view.Shards)
 	}
 	s.Registry, s.Health = n.proposals(), n.member.Stats()
-	s.LeadershipTransfers, s.NodesWanted = n.member.LeadershipTransfers(), n.member.NodesWanted()
+	s.LeadershipTransfers = n.member.LeadershipTransfers()
 	s.Port, s.Insecure, s.CertificateUntil = n.port.Stats(), n.cfg.InsecurePeers, n.creds.Until()
 	s.Raft = Raft(n.raft.Counters())
 	n.services.Status(&s)

@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"teahouse/node/runtime/usage"
+	"teahouse/node/load/measure"
 	"teahouse/pkg/game/script"
 )
 
@@ -29,7 +29,7 @@ func TestWhichScriptFailuresCountAgainstTheNode(t *testing.T) {
 		"trials":                   {script.ErrFailed, two, true, false},
 		"a request outside tables": {script.ErrFailed, []string{""}, false, false},
 	} {
-		w := watchedWorker{failingWorker{c.err}, &node{meter: usage.New(usage.Config{})}}
+		w := watchedWorker{failingWorker{c.err}, &node{meter: measure.New(measure.Config{})}}
 		for _, table := range c.tables {
 			if _, err := w.Call(t.Context(), &script.Request{Op: script.Move, Table: table, Trial: c.trial}); err != c.err {
 				t.Errorf("%s: the caller gets %v", name, err)

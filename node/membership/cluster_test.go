@@ -19,6 +19,7 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
+	"teahouse/node/load"
 	"teahouse/node/membership/roster"
 	"teahouse/node/runtime/ingress"
 	"teahouse/node/runtime/leader"
@@ -115,7 +116,7 @@ func (c *cluster) start(name string) {
 	disk := must(raftstore.Open(m.dir, raftstore.Config{Cluster: "test", Sync: true, FS: m.logs}))
 	m.Node = New(Config{
 		Usage: func() *linkpb.Usage { return nil },
-		Name:  name, Server: raftgroup.ServerID(name + "-" + disk.ID()), Zone: m.zone, Data: m.dir, Disk: disk, Expect: c.founders, GiveUpAfter: evictAfter, ShrinkAfter: time.Minute,
+		Name:  name, Server: raftgroup.ServerID(name + "-" + disk.ID()), Zone: m.zone, Data: m.dir, Disk: disk, Expect: c.founders, GiveUpAfter: evictAfter,
 		Levels: versions.Levels(), NewShard: m.newShard, Logger: discard,
 		Versions: func() *linkpb.Versions {
 			return &linkpb.Versions{MinLevel: versions.Levels().Min, MaxLevel: versions.Levels().Max, Games: m.games}
@@ -192,7 +193,7 @@ func (c *cluster) run(ctx context.Context, m *machine) error {
 		return &linkpb.Yield{Database: m.database.Load(), GamesDown: down}
 	}
 	p.SecureObjects = func(context.Context, []string) error { return nil }
-	p.InRegistry = func() bool { return true }
+	p.Load = load.New(load.Config{})
 	n.Attach(p)
 	defer m.stopping.Wait() // as in node/host, a stop ends before the disk is closed
 	defer m.cancel()

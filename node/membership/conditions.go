@@ -36,7 +36,6 @@ func (n *Node) Observe(c *problem.Conditions) {
 			checkLeader(s.ID, fmt.Sprint("shard ", s.ID))
 		}
 	}
-	n.load.observe(c)
 	n.stop.observe(c)
 	if lost := problem.LostZones(v.Members); lost != "" && n.ServesCoordinator() {
 		c.Add(problem.ZoneLost, "", "%s", lost)

@@ -37,8 +37,6 @@ type Config struct {
 	Disk        *raftstore.Disk
 	Expect      int           // number of nodes that bootstrap the cluster
 	GiveUpAfter time.Duration // how long a node may be unreachable before it is evicted
-	ShrinkAfter time.Duration // how long the demand must stay lower before fewer nodes are wanted
-	Overcommit  bool          // new tables do not wait for headroom
 	Levels      versions.Range
 	Versions    func() *linkpb.Versions
 
@@ -69,9 +67,8 @@ type Parts struct {
 	Fence         func(ctx context.Context, cluster string, table game.TableID, correspondence bool) error // as Void, without a webhook
 	Restorer      *restore.Restorer
 	Describe      func() *linkpb.Yield // the gateways' reports, the signing key, the path to the database and the state of the workers; see Node.describe
-	InRegistry    func() bool          // whether the registry is reachable and lists this node
-	FullAt        float64              // as headroom.Facts.Full
-	CompareWork   func(*linkpb.Work)   // takes in how one function of a script fares on a peer
+	Load          Load
+	CompareWork   func(*linkpb.Work) // takes in how one function of a script fares on a peer
 }
 
 // Tasks are what Serve runs besides its own loops. A task that fails stops the node.
@@ -109,7 +106,7 @@ type Node struct {
 	fence        func(context.Context, string, game.TableID, bool) error
 	restorer     *restore.Restorer
 	described    func() *linkpb.Yield
-	inRegistry   func() bool
+	load         Load
 	compareWork  func(*linkpb.Work)
 
 	// keeping is held while a replica of a shard or of the coordinator is started or deleted. That syncs the disk, and simulated time
@@ -119,8 +116,6 @@ type Node struct {
 	dialing    sync.Mutex // held while the directory changes and the links follow it
 	directory  *directory
 	health     health
-	load       load
-	wanted     wanted
 	applicants applicants
 	roll       roster.Roll
 	newLevel   chan uint32 // capacity 1: highest level in member lists from links
@@ -158,8 +153,7 @@ func New(cfg Config) *Node {
 
 // Attach supplies the dependencies that are built after New. Call it before Serve.
 func (n *Node) Attach(p Parts) {
-	n.inRegistry = p.InRegistry
-	n.load.full = p.FullAt
+	n.load = p.Load
 	n.raft, n.in, n.peers, n.coord, n.roster = p.Raft, p.Ingress, p.Peers, p.Coordinator, p.Roster
 	n.transport, n.port, n.pool, n.lookup, n.handlers, n.void = p.Transport, p.Port, p.Work, p.Lookups, p.Handlers, p.Void
 	n.fence, n.secure = p.Fence, p.SecureObjects

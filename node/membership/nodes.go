@@ -190,7 +190,7 @@ func (n *Node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []st
 	if m.Successor != "" {
 		return wirepb.Code_OK, ""
 	}
-	why := n.refuseOverload(m.Drain, members, silent)
+	why := refuseOverload(n.load, m.Drain, members, silent)
 	if why != "" {
 		return wirepb.Code_UNAVAILABLE, why
 	}
@@ -207,7 +207,7 @@ func (n *Node) Placed(group *raftgroup.Group) *linkpb.NodesReply {
 	plan, number := n.coord.Planned()
 	out := &linkpb.NodesReply{
 		Members: v.Members, Hold: v.Hold, Next: n.health.says(number), Voters: v.Votes, Manual: v.Manual, Applicants: n.applicants.all(v.Members),
-		Stores: n.cfg.Stores(), Traffic: n.cfg.Traffic(), Restoring: n.restorer.Status(), Wanted: n.wanted.current(),
+		Stores: n.cfg.Stores(), Traffic: n.cfg.Traffic(), Restoring: n.restorer.Status(),
 	}
 	out.Silent, out.Unheard = unanswered(n.answering(group), v.Members)
 	out.Halted, out.Behind = n.health.ailing(plan)
@@ -221,7 +221,7 @@ func (n *Node) Placed(group *raftgroup.Group) *linkpb.NodesReply {
 			Moving: s.Moving, Retiring: s.Retiring, Tables: uint32(s.Tables),
 		})
 	}
-	n.load.describe(out)
+	n.load.Describe(out)
 	n.reportTransfers(out, plan)
 	return out
 }

@@ -51,12 +51,11 @@ func (n *Node) plan(ctx context.Context, v coordinator.View) (atRest bool) {
 			cluster.Shards[i].Tables = 1
 		}
 	}
-	n.load.markOverloads(cluster)
+	n.load.MarkOverloads(cluster)
 	step := placement.Next(cluster)
 	if step.Empty() && !v.Hold { // a leadership may also move while the planner waits, as for a dead node
-		if move := n.load.move(cluster, step.Why == ""); move != nil {
-			n.health.planned(cluster, move.Step, number)
-			n.moveShard(ctx, move, number)
+		if move := n.load.Relieve(ctx, cluster, number, step.Why == ""); !move.Empty() {
+			n.health.planned(cluster, move, number)
 			return false
 		}
 	}
@@ -83,7 +82,7 @@ func (n *Node) planned() (placement.Cluster, uint64) {
 	for i, m := range cluster.Members {
 		cluster.Members[i].Fit, cluster.Members[i].Probation = n.health.isFit(m.Name), n.health.records.probation(m.Name)
 	}
-	n.load.markOverloads(cluster)
+	n.load.MarkOverloads(cluster)
 	return cluster, number
 }
 

@@ -108,8 +108,6 @@ func (n *Node) serve(asked context.Context, reg registry.Registry, self registry
 		run(n.surveys)
 		run(n.recordReturn)
 		run(n.applyZone)
-		run(n.shareTables)
-		run(n.countNodes)
 		run(n.declareStalls)
 		run(n.fenceWithdrawn)
 		run(n.watchContact)

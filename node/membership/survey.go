@@ -39,8 +39,7 @@ func (n *Node) surveys(ctx context.Context) error {
 			replies := n.survey(ctx, v, v.Members.GetMembers())
 			n.health.reported(reportsOf(replies))
 			n.health.noteProblems(replies)
-			n.load.reported(replies)
-			n.wanted.reported(replies)
+			n.load.Surveyed(n.health.forLoad(v.Members, replies))
 			n.gate.update(v, replies)
 		}
 		if !retry.Sleep(ctx, phase.Until(time.Now(), surveyEvery)) {
@@ -77,7 +76,7 @@ func (n *Node) askReport(ctx context.Context, m *linkpb.Member) *linkpb.Replicas
 	ctx, cancel := context.WithTimeout(ctx, n.transport.Stretch(surveyTimeout))
 	defer cancel()
 	reply := new(linkpb.ReplicasReply)
-	payload, err := proto.Marshal(&linkpb.Records{Records: n.health.records.message().GetRecords(), Wanted: n.wanted.current()})
+	payload, err := proto.Marshal(&linkpb.Records{Records: n.health.records.message().GetRecords(), Wanted: n.load.Wanted()})
 	if err != nil {
 		return nil
 	}
@@ -93,7 +92,7 @@ func (n *Node) askReport(ctx context.Context, m *linkpb.Member) *linkpb.Replicas
 func (n *Node) surveyed(c service.Call[linkpb.Records]) {
 	if c.From == n.peers.Leader(game.Coordinator) {
 		n.health.records.receive(c.Body)
-		n.wanted.tell(c.Body.Wanted)
+		n.load.Told(c.Body.Wanted)
 	}
 	c.Reply(service.OK(n.report(c.From)))
 }

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"teahouse/node/relay"
-	"teahouse/node/runtime/usage"
 	"teahouse/node/table"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
@@ -110,7 +109,7 @@ type Config struct {
 	Name func(player game.PlayerID, then func(name string))
 	// Pacer is shared by the node's shards, and makes them batch moves under load. Default: every command is proposed at once.
 	Pacer *raftgroup.Pacer
-	Meter *usage.Meter // measures the node's load; optional
+	Meter Meter // measures the node's load; optional
 	Pool  Pool
 	// Lanes runs the next command of a table whose moves are computed before the log. Default: on a new goroutine.
 	Lanes  func(run func())

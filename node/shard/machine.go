@@ -56,6 +56,9 @@ func (s *Shard) Apply(e raftgroup.Entry) any {
 				s.tables.Store(int64(counts.Tables))
 				s.progress.set(counts, s.state.Now(), s.applied)
 			}
+			if ours && s.cfg.Meter != nil && t != nil && t.Unattended() {
+				s.cfg.Meter.Unattended(t.ID())
+			}
 			s.deliver(t, c, out, reply)
 		})
 		if ours && c.GetTable() != 0 {

@@ -6,13 +6,13 @@ import (
 	"testing/synctest"
 	"time"
 
-	"teahouse/node/runtime/usage"
+	"teahouse/node/load/measure"
 )
 
 // The price of a table is learned from its moves, so one at which mostly bots play must not seem quiet.
 func TestBotsMovesAreMeasured(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		meter := usage.New(usage.Config{
+		meter := measure.New(measure.Config{
 			CPU:    func() (used, waited time.Duration, cores float64) { return 0, 0, 1 },
 			Paused: func(time.Duration) time.Duration { return 0 },
 		})
@@ -23,7 +23,7 @@ func TestBotsMovesAreMeasured(t *testing.T) {
 			var moves float64
 			for last := meter.Report(); ; {
 				select {
-				case <-time.After(usage.Period / 2):
+				case <-time.After(measure.Period / 2):
 				case <-over:
 					measured <- moves
 					return
@@ -42,7 +42,7 @@ func TestBotsMovesAreMeasured(t *testing.T) {
 		c.lead(0)
 		c.create(createTable(1, "slow", `{"hold_ms":700,"limit_ms":5000}`, 2, 11, 0, 0, 0), false)
 		own := len(playAll(c, 1, 11)[0].acked)
-		time.Sleep(2 * usage.Period)
+		time.Sleep(2 * measure.Period)
 		close(over)
 		if moves := int(math.Round(<-measured)); own == 0 || moves < 2*own {
 			t.Errorf("%d moves are measured, and the player beside three bots has made %d", moves, own)

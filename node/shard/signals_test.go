@@ -13,8 +13,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"teahouse/node/load/measure"
 	"teahouse/node/relay"
-	"teahouse/node/runtime/usage"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/versions"
@@ -312,7 +312,7 @@ func TestSignalsWaitForNoSpectatorWhoHasLeft(t *testing.T) {
 
 func TestSignalsCountTowardTheirTablesPrice(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		meter := usage.New(usage.Config{
+		meter := measure.New(measure.Config{
 			CPU:    func() (used, waited time.Duration, cores float64) { return 0, 0, 1 },
 			Paused: func(time.Duration) time.Duration { return 0 },
 		})
@@ -320,13 +320,13 @@ func TestSignalsCountTowardTheirTablesPrice(t *testing.T) {
 		s := newStudio(t, func(cfg *Config) { cfg.Meter = meter })
 		defer s.close()
 		s.seatScripted(createTable(1, "bench", ``, 1, 1, 2, 3))
-		time.Sleep(3 * usage.Period)
+		time.Sleep(3 * measure.Period)
 		if quiet := meter.Report().Resources[0].Tables; len(quiet) > 0 {
 			t.Errorf("a quiet table costs %v", quiet)
 		}
 		for range 30 {
 			s.paint(0, 1, "1")
-			time.Sleep(usage.Period / 10)
+			time.Sleep(measure.Period / 10)
 		}
 		if busy := meter.Report().Resources[0].Tables; len(busy) != 1 || busy[0].Moves != 0 {
 			t.Errorf("a table with signals costs %v", busy)

@@ -3,7 +3,6 @@ package shard
 import (
 	"errors"
 	"strings"
-	"time"
 
 	"teahouse/node/shard/guard"
 	"teahouse/node/table"
@@ -43,11 +42,6 @@ func (s *Shard) gameAt(id game.TableID) (name string, scripted bool) {
 	defer s.known.mu.RUnlock()
 	f := s.known.facts(id)
 	return f.Game, f.Scripted
-}
-
-// played tells the meter of the leader's work for a table since began.
-func (s *Shard) played(id game.TableID, began time.Time, move bool) {
-	s.cfg.Meter.Played(id, s.cfg.Now().Sub(began), move)
 }
 
 // triesMoves reports whether a table's moves go through its lane before the log.

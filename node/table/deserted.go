@@ -50,6 +50,22 @@ func (m *meter) stepsAtOnce() uint32 {
 // Deserted reports whether the table plays on without delays.
 func (t *Table) Deserted() bool { return t.clock.Deserted && t.phase < tablepb.Phase_SETTLING }
 
+// Unattended reports whether the table is deserted, or auto-play stands in for at least half of its remaining players, who are not
+// connected. Its pace then says nothing about that of people.
+func (t *Table) Unattended() bool {
+	players, away := 0, 0
+	for _, s := range t.seats {
+		if s.Bot || s.Gone() || s.Finished != 0 {
+			continue
+		}
+		players++
+		if s.Auto && !s.Attached {
+			away++
+		}
+	}
+	return t.Deserted() || away > 0 && 2*away >= players
+}
+
 func (c *clocks) desertionDue(now uint64) bool {
 	return c.DesertedDue != 0 && c.DesertedDue <= now && !c.Over()
 }

@@ -4160,11 +4160,12 @@ func (x *Spending) GetVersion() uint32 {
 	return 0
 }
 
-// NodesWanted is the number of nodes that the cluster wants, with the fields of autoscale.State.
+// NodesWanted is the number of nodes that the cluster wants, with the fields of size.State.
 type NodesWanted struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Count         uint32                 `protobuf:"varint,1,opt,name=count,proto3" json:"count,omitempty"`
 	Floor         uint32                 `protobuf:"varint,2,opt,name=floor,proto3" json:"floor,omitempty"`
+	Lost          uint32                 `protobuf:"varint,3,opt,name=lost,proto3" json:"lost,omitempty"` // from level 18 on
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4209,6 +4210,13 @@ func (x *NodesWanted) GetCount() uint32 {
 func (x *NodesWanted) GetFloor() uint32 {
 	if x != nil {
 		return x.Floor
+	}
+	return 0
+}
+
+func (x *NodesWanted) GetLost() uint32 {
+	if x != nil {
+		return x.Lost
 	}
 	return 0
 }
@@ -10141,10 +10149,11 @@ const file_node_coordinator_coordpb_coordinator_proto_rawDesc = "" +
 	"\b_stopped\"8\n" +
 	"\bSpending\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12\x18\n" +
-	"\aversion\x18\x02 \x01(\rR\aversion\"9\n" +
+	"\aversion\x18\x02 \x01(\rR\aversion\"M\n" +
 	"\vNodesWanted\x12\x14\n" +
 	"\x05count\x18\x01 \x01(\rR\x05count\x12\x14\n" +
-	"\x05floor\x18\x02 \x01(\rR\x05floor\"\xbd\x01\n" +
+	"\x05floor\x18\x02 \x01(\rR\x05floor\x12\x12\n" +
+	"\x04lost\x18\x03 \x01(\rR\x04lost\"\xbd\x01\n" +
 	"\x05Birth\x12\x18\n" +
 	"\acluster\x18\x01 \x01(\tR\acluster\x122\n" +
 	"\amembers\x18\x02 \x03(\v2\x18.teahouse.link.v1.MemberR\amembers\x12\x1d\n" +

@@ -3,7 +3,7 @@
 //	prices := ledger.Read(budget)
 //	charge := prices.Charge(kind, tables)
 //
-// The package is pure, and computes with integers. Package headroom learns the prices on the coordinator's leader, and the
+// The package is pure, and computes with integers. Package price learns the prices on the coordinator's leader, and the
 // coordinator's state admits tables by them, so a change of a result here needs a new cluster level.
 package ledger
 

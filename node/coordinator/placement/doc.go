@@ -11,7 +11,7 @@
 // progress counts as done. Every balancing step lowers a potential function (replicas of a shard that share a zone, then the sum
 // of squares of the nodes' replica counts, then that of their leadership counts), so the planner converges.
 //
-// It counts replicas and leaderships; node/membership/headroom moves them by measured load. New shards are empty. Replicas go to the node that hosts the fewest
+// It counts replicas and leaderships; node/load moves them by measured load. New shards are empty. Replicas go to the node that hosts the fewest
 // for its weight, not to successors on a hash ring, which would leave some nodes with twice the load of others.
 //
 // Health decides which members are fit (healthy and caught up), which have failed, which are on probation for their Record of
@@ -19,5 +19,5 @@
 // the moves to the operator.
 //
 // The package is pure: no clock, no network, no randomness, and equal clusters give equal steps. It moves nothing
-// itself. Only node/coordinator with its state, node/membership, node/membership/headroom and simulations import it.
+// itself. Only node/coordinator with its state, node/membership, node/load and simulations import it.
 package placement

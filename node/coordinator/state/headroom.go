@@ -36,6 +36,14 @@ func (s *State) KindOf(id game.TableID) (ledger.Kind, bool) {
 	return t.Kind(), true
 }
 
+// OffersKind reports whether players can still ask for a kind's queue and mode.
+func (s *State) OffersKind(k ledger.Kind) bool {
+	return k.Queue == queueconfig.Private || s.config.Mode(queueconfig.ModeKey{Queue: k.Queue, Mode: k.Mode}) != nil
+}
+
+// MaxShardMatches returns the most correspondence matches of a shard; 0 = no limit.
+func (s *State) MaxShardMatches() int { return int(s.env.Settings().GetMaxShardMatches()) }
+
 // Line counts the connected players that wait for a live table, by the kind that they want. It leaves out those for whom the cluster's
 // limit of tables has no seat, because more nodes would not help them.
 func (s *State) Line() map[ledger.Kind]int {

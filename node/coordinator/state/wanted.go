@@ -13,7 +13,7 @@ func (s *State) NodesWanted() *coordpb.NodesWanted { return s.nodesWanted }
 // setNodesWanted applies the command NodesWanted.
 func (s *State) setNodesWanted(m *coordpb.NodesWanted) game.Code {
 	switch {
-	case !s.env.Allows(versions.Autoscaling):
+	case !s.env.Allows(versions.Autoscaling), m.GetLost() != 0 && !s.env.Allows(versions.LostNodes):
 		return wirepb.Code_LEVEL_LOW
 	case m.GetFloor() == 0 || m.Floor > m.Count:
 		return wirepb.Code_BAD_REQUEST

@@ -129,6 +129,8 @@ const (
 	Audiences Feature = Fairness
 	// JoinTokens lets processes join with a token. Their certificates are from the cluster's issuer, which earlier releases reject.
 	JoinTokens Feature = Fairness
+	// LostNodes records how many nodes have left the cluster although it wanted them.
+	LostNodes Feature = Fairness
 )
 
 const (

@@ -4288,7 +4288,7 @@ func (x *NodesReply) GetStopping() []string {
 type Wanted struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Count         uint32                 `protobuf:"varint,1,opt,name=count,proto3" json:"count,omitempty"`
-	Reason        string                 `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`     // an autoscale.Reason
+	Reason        string                 `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`     // a size.Reason
 	Why           string                 `protobuf:"bytes,3,opt,name=why,proto3" json:"why,omitempty"`           // the reason in words
 	Seated        float64                `protobuf:"fixed64,4,opt,name=seated,proto3" json:"seated,omitempty"`   // how many full nodes the seated players need
 	Waiting       float64                `protobuf:"fixed64,5,opt,name=waiting,proto3" json:"waiting,omitempty"` // and the waiting ones
@@ -4737,7 +4737,11 @@ func (x *ReplicasReply) GetUsage() *Usage {
 type Usage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The first is the busiest of the resources that all games share. The workers of each scripted game follow, by name.
-	Resources     []*Resource `protobuf:"bytes,1,rep,name=resources,proto3" json:"resources,omitempty"`
+	Resources []*Resource `protobuf:"bytes,1,rep,name=resources,proto3" json:"resources,omitempty"`
+	// Release 0.10.0 sends none of the following.
+	MatchMemory   map[uint32]float64 `protobuf:"bytes,2,rep,name=match_memory,json=matchMemory,proto3" json:"match_memory,omitempty" protobuf_key:"varint,1,opt,name=key" protobuf_val:"fixed64,2,opt,name=value"` // by shard: the part of --max-shard-match-bytes that its matches take on this replica
+	ObjectBytes   uint64             `protobuf:"varint,3,opt,name=object_bytes,json=objectBytes,proto3" json:"object_bytes,omitempty"`                                                                             // the objects on this node
+	ObjectSpace   uint64             `protobuf:"varint,4,opt,name=object_space,json=objectSpace,proto3" json:"object_space,omitempty"`                                                                             // the most that it could hold, including those
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4779,22 +4783,39 @@ func (x *Usage) GetResources() []*Resource {
 	return nil
 }
 
-// Resource is the use of one resource of a node. busy and rate are averages over the last seconds.
+func (x *Usage) GetMatchMemory() map[uint32]float64 {
+	if x != nil {
+		return x.MatchMemory
+	}
+	return nil
+}
+
+func (x *Usage) GetObjectBytes() uint64 {
+	if x != nil {
+		return x.ObjectBytes
+	}
+	return 0
+}
+
+func (x *Usage) GetObjectSpace() uint64 {
+	if x != nil {
+		return x.ObjectSpace
+	}
+	return 0
+}
+
+// Resource is the use of one resource of a node. busy and waiting are averages over the last seconds.
 type Resource struct {
-	state      protoimpl.MessageState `protogen:"open.v1"`
-	Game       string                 `protobuf:"bytes,1,opt,name=game,proto3" json:"game,omitempty"`                                                                                  // the scripted game whose workers it is; empty = all games share it
-	Name       string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`                                                                                  // for the operator, such as "CPU"
-	Busy       float64                `protobuf:"fixed64,3,opt,name=busy,proto3" json:"busy,omitempty"`                                                                                // 1 = saturated
-	Rate       float64                `protobuf:"fixed64,4,opt,name=rate,proto3" json:"rate,omitempty"`                                                                                // operations per second for the shards that the node leads: script calls, or else log commands
-	Shards     map[uint32]float64     `protobuf:"bytes,5,rep,name=shards,proto3" json:"shards,omitempty" protobuf_key:"varint,1,opt,name=key" protobuf_val:"fixed64,2,opt,name=value"` // by shard: operations in the last second
-	Incidental bool                   `protobuf:"varint,6,opt,name=incidental,proto3" json:"incidental,omitempty"`                                                                     // most of the use is not the games' rules, so it says little about the cost of a table
-	Contended  bool                   `protobuf:"varint,7,opt,name=contended,proto3" json:"contended,omitempty"`                                                                       // the node is short of CPU because of other processes, and has little work of its own
-	// Release 0.9.0 sends none of the following, and goes by rate, shards and incidental instead.
-	Latest        *float64    `protobuf:"fixed64,8,opt,name=latest,proto3,oneof" json:"latest,omitempty"` // the use in the last second, without waits for a CPU
-	Waiting       float64     `protobuf:"fixed64,9,opt,name=waiting,proto3" json:"waiting,omitempty"`     // the part of busy that waits for a CPU cause
-	Tables        []*TableUse `protobuf:"bytes,10,rep,name=tables,proto3" json:"tables,omitempty"`        // the tables that the node leads, with their parts of latest
-	Each          float64     `protobuf:"fixed64,11,opt,name=each,proto3" json:"each,omitempty"`          // if above 1, tables is a sample in which each stands for this many
-	Workers       uint32      `protobuf:"varint,12,opt,name=workers,proto3" json:"workers,omitempty"`     // of a scripted game
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Game          string                 `protobuf:"bytes,1,opt,name=game,proto3" json:"game,omitempty"`             // the scripted game whose workers it is; empty = all games share it
+	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`             // for the operator, such as "CPU"
+	Busy          float64                `protobuf:"fixed64,3,opt,name=busy,proto3" json:"busy,omitempty"`           // 1 = saturated
+	Contended     bool                   `protobuf:"varint,7,opt,name=contended,proto3" json:"contended,omitempty"`  // the node is short of CPU because of other processes, and has little work of its own
+	Latest        *float64               `protobuf:"fixed64,8,opt,name=latest,proto3,oneof" json:"latest,omitempty"` // the use in the last second, without waits for a CPU
+	Waiting       float64                `protobuf:"fixed64,9,opt,name=waiting,proto3" json:"waiting,omitempty"`     // the part of busy that waits for a CPU cause
+	Tables        []*TableUse            `protobuf:"bytes,10,rep,name=tables,proto3" json:"tables,omitempty"`        // the tables that the node leads, with their parts of latest
+	Each          float64                `protobuf:"fixed64,11,opt,name=each,proto3" json:"each,omitempty"`          // if above 1, tables is a sample in which each stands for this many
+	Workers       uint32                 `protobuf:"varint,12,opt,name=workers,proto3" json:"workers,omitempty"`     // of a scripted game
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4850,27 +4871,6 @@ func (x *Resource) GetBusy() float64 {
 	return 0
 }
 
-func (x *Resource) GetRate() float64 {
-	if x != nil {
-		return x.Rate
-	}
-	return 0
-}
-
-func (x *Resource) GetShards() map[uint32]float64 {
-	if x != nil {
-		return x.Shards
-	}
-	return nil
-}
-
-func (x *Resource) GetIncidental() bool {
-	if x != nil {
-		return x.Incidental
-	}
-	return false
-}
-
 func (x *Resource) GetContended() bool {
 	if x != nil {
 		return x.Contended
@@ -4918,7 +4918,9 @@ type TableUse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Table         uint64                 `protobuf:"fixed64,1,opt,name=table,proto3" json:"table,omitempty"`
 	Busy          float32                `protobuf:"fixed32,2,opt,name=busy,proto3" json:"busy,omitempty"`
-	Moves         float32                `protobuf:"fixed32,3,opt,name=moves,proto3" json:"moves,omitempty"` // of players and bots, per second
+	Moves         float32                `protobuf:"fixed32,3,opt,name=moves,proto3" json:"moves,omitempty"`          // of players and bots, per second
+	Signals       float32                `protobuf:"fixed32,4,opt,name=signals,proto3" json:"signals,omitempty"`      // per second; only in the resource that all games share
+	Unattended    bool                   `protobuf:"varint,5,opt,name=unattended,proto3" json:"unattended,omitempty"` // the server plays for at least half of its players
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4972,6 +4974,20 @@ func (x *TableUse) GetMoves() float32 {
 		return x.Moves
 	}
 	return 0
+}
+
+func (x *TableUse) GetSignals() float32 {
+	if x != nil {
+		return x.Signals
+	}
+	return 0
+}
+
+func (x *TableUse) GetUnattended() bool {
+	if x != nil {
+		return x.Unattended
+	}
+	return false
 }
 
 // Applicant is a node that waits for an operator's approval to join.
@@ -8372,33 +8388,35 @@ const file_pkg_cluster_link_linkpb_cluster_proto_rawDesc = "" +
 	"\x05waits\x18( \x01(\bR\x05waits\x12\x14\n" +
 	"\x05going\x18) \x01(\bR\x05going\x12(\n" +
 	"\x0fdatabase_behind\x18\xd2\x01 \x01(\tR\x0edatabaseBehind\x12-\n" +
-	"\x05usage\x18\x1a \x01(\v2\x17.teahouse.link.v1.UsageR\x05usage\"A\n" +
+	"\x05usage\x18\x1a \x01(\v2\x17.teahouse.link.v1.UsageR\x05usage\"\x94\x02\n" +
 	"\x05Usage\x128\n" +
-	"\tresources\x18\x01 \x03(\v2\x1a.teahouse.link.v1.ResourceR\tresources\"\xb7\x03\n" +
+	"\tresources\x18\x01 \x03(\v2\x1a.teahouse.link.v1.ResourceR\tresources\x12K\n" +
+	"\fmatch_memory\x18\x02 \x03(\v2(.teahouse.link.v1.Usage.MatchMemoryEntryR\vmatchMemory\x12!\n" +
+	"\fobject_bytes\x18\x03 \x01(\x04R\vobjectBytes\x12!\n" +
+	"\fobject_space\x18\x04 \x01(\x04R\vobjectSpace\x1a>\n" +
+	"\x10MatchMemoryEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\rR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x01R\x05value:\x028\x01\"\x8e\x02\n" +
 	"\bResource\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
-	"\x04busy\x18\x03 \x01(\x01R\x04busy\x12\x12\n" +
-	"\x04rate\x18\x04 \x01(\x01R\x04rate\x12>\n" +
-	"\x06shards\x18\x05 \x03(\v2&.teahouse.link.v1.Resource.ShardsEntryR\x06shards\x12\x1e\n" +
-	"\n" +
-	"incidental\x18\x06 \x01(\bR\n" +
-	"incidental\x12\x1c\n" +
+	"\x04busy\x18\x03 \x01(\x01R\x04busy\x12\x1c\n" +
 	"\tcontended\x18\a \x01(\bR\tcontended\x12\x1b\n" +
 	"\x06latest\x18\b \x01(\x01H\x00R\x06latest\x88\x01\x01\x12\x18\n" +
 	"\awaiting\x18\t \x01(\x01R\awaiting\x122\n" +
 	"\x06tables\x18\n" +
 	" \x03(\v2\x1a.teahouse.link.v1.TableUseR\x06tables\x12\x12\n" +
 	"\x04each\x18\v \x01(\x01R\x04each\x12\x18\n" +
-	"\aworkers\x18\f \x01(\rR\aworkers\x1a9\n" +
-	"\vShardsEntry\x12\x10\n" +
-	"\x03key\x18\x01 \x01(\rR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x01R\x05value:\x028\x01B\t\n" +
-	"\a_latest\"J\n" +
+	"\aworkers\x18\f \x01(\rR\aworkersB\t\n" +
+	"\a_latestJ\x04\b\x04\x10\a\"\x84\x01\n" +
 	"\bTableUse\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x06R\x05table\x12\x12\n" +
 	"\x04busy\x18\x02 \x01(\x02R\x04busy\x12\x14\n" +
-	"\x05moves\x18\x03 \x01(\x02R\x05moves\"K\n" +
+	"\x05moves\x18\x03 \x01(\x02R\x05moves\x12\x18\n" +
+	"\asignals\x18\x04 \x01(\x02R\asignals\x12\x1e\n" +
+	"\n" +
+	"unattended\x18\x05 \x01(\bR\n" +
+	"unattended\"K\n" +
 	"\tApplicant\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06server\x18\x02 \x01(\tR\x06server\x12\x12\n" +
@@ -8749,7 +8767,7 @@ var file_pkg_cluster_link_linkpb_cluster_proto_goTypes = []any{
 	nil,                        // 113: teahouse.link.v1.NodesReply.UsageEntry
 	(*Restoring_Failure)(nil),  // 114: teahouse.link.v1.Restoring.Failure
 	(*Records_Record)(nil),     // 115: teahouse.link.v1.Records.Record
-	nil,                        // 116: teahouse.link.v1.Resource.ShardsEntry
+	nil,                        // 116: teahouse.link.v1.Usage.MatchMemoryEntry
 	(*ObjectReply_Listed)(nil), // 117: teahouse.link.v1.ObjectReply.Listed
 	(*wirepb.Watched)(nil),     // 118: teahouse.v1.Watched
 	(*wirepb.RoundResult)(nil), // 119: teahouse.v1.RoundResult
@@ -8808,7 +8826,7 @@ var file_pkg_cluster_link_linkpb_cluster_proto_depIdxs = []int32{
 	61,  // 41: teahouse.link.v1.Records.wanted:type_name -> teahouse.link.v1.Wanted
 	66,  // 42: teahouse.link.v1.ReplicasReply.usage:type_name -> teahouse.link.v1.Usage
 	67,  // 43: teahouse.link.v1.Usage.resources:type_name -> teahouse.link.v1.Resource
-	116, // 44: teahouse.link.v1.Resource.shards:type_name -> teahouse.link.v1.Resource.ShardsEntry
+	116, // 44: teahouse.link.v1.Usage.match_memory:type_name -> teahouse.link.v1.Usage.MatchMemoryEntry
 	68,  // 45: teahouse.link.v1.Resource.tables:type_name -> teahouse.link.v1.TableUse
 	75,  // 46: teahouse.link.v1.AuditReply.entries:type_name -> teahouse.link.v1.AuditEntry
 	125, // 47: teahouse.link.v1.WhyReply.progress:type_name -> teahouse.v1.Progress
