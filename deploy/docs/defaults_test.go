@@ -21,7 +21,7 @@ import (
 const printingRole = "DOCS_TEST_PRINTING_ROLE"
 
 var (
-	settingRow     = regexp.MustCompile("(?m)^- `([a-z-]+)`(?: ↻)?(?: \\(`(.+?)`\\))?: (.*)$")
+	settingRow     = regexp.MustCompile("(?m)^- `([a-z-]+)`(?: ↻)?(?: ◆)?(?: \\(`(.+?)`\\))?: (.*)$")
 	defaultInWords = regexp.MustCompile(`\(default: ([^;)]+?)(?:[;,] |\)$)`)
 	defaultAsValue = regexp.MustCompile(`[(;] ?default ([^ ,;)]+(?: MiB)?)`)
 	printedSetting = regexp.MustCompile(`(?m)^  ([a-z-]+): (.*?) +# `)

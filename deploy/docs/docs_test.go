@@ -17,6 +17,7 @@ import (
 	"teahouse/deploy/internal/checkout"
 	"teahouse/gateway/edge"
 	"teahouse/node/program"
+	"teahouse/pkg/base/setting"
 	"teahouse/pkg/process"
 	"teahouse/pkg/process/logging"
 )
@@ -58,6 +59,9 @@ func TestConfiguration(t *testing.T) {
 			if slices.Contains(live, f.Name) {
 				name += " ↻"
 			}
+			if slices.Contains(part.of, "node") {
+				name += scopeMark(t, node.Lookup(f.Name))
+			}
 			if !slices.Contains([]string{"", "[]", "0", "0s", "false"}, f.DefValue) {
 				name += " (`" + f.DefValue + "`)"
 			}
@@ -85,6 +89,18 @@ func TestConfiguration(t *testing.T) {
 	if err := os.WriteFile(file, []byte(head+mark+list.String()), 0o644); err != nil {
 		t.Fatal(err)
 	}
+}
+
+// scopeMark marks a node's flag that belongs to the cluster. Each flag must declare whose it is.
+func scopeMark(t *testing.T, f *pflag.Flag) string {
+	_, ofCluster := setting.OfCluster(f)
+	if ofCluster == setting.IsMachine(f) {
+		t.Errorf("declare the node's --%s with either setting.Machine or setting.Cluster", f.Name)
+	}
+	if ofCluster {
+		return " ◆"
+	}
+	return ""
 }
 
 // link is a link in a document, with its place in the page.

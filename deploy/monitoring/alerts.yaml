@@ -32,7 +32,7 @@ groups:
         annotations: {summary: "No node has headroom for new tables: add nodes"}
       # The problems that no other rule covers.
       - alert: ProcessProblem
-        expr: teahouse_problems{problem=~"CertificateNotLoaded|ClockSkew|DatabaseConnectionLimit|DatabaseSlow|DrainSuspended|DuplicateName|GameFailed|GameUnavailable|InventoryChangeSkipped|JobFailing|LinkUnsteady|NoSpareCapacity|ProcessPausing|RetentionDiffers|StopDelayed|TokenKeyMismatch|ZoneLost"} == 1
+        expr: teahouse_problems{problem=~"CertificateNotLoaded|ClockSkew|DatabaseConnectionLimit|DatabaseSlow|DrainSuspended|DuplicateName|GameFailed|GameUnavailable|InventoryChangeSkipped|JobFailing|LinkUnsteady|NoSpareCapacity|ProcessPausing|RetentionDiffers|SettingNotApplied|StopDelayed|TokenKeyMismatch|ZoneLost"} == 1
         for: 1m
         labels: {severity: ticket}
         annotations: {summary: "{{ $labels.instance }} has the problem {{ $labels.problem }}: run admin health"}

@@ -20,7 +20,7 @@ const module = "teahouse/"
 // may import any. A new package belongs in one of them.
 var layers = map[string][]string{
 	"pkg":     {"base", "game", "wire", "gomoku", "mahjong", "client", "cluster", "store", "process", "admin"},
-	"node":    {"app", "relay", "runtime", "table", "shard", "coordinator", "load", "storage", "membership", "services", "host", "program"},
+	"node":    {"app", "relay", "runtime", "table", "shard", "coordinator", "load", "storage", "membership", "services", "settings", "host", "program"},
 	"gateway": {"conn", "upstream", "relay", "session", "front", "fleet", "dashboard", "web", "edge"},
 	"bench":   {"harness", "report", "games", "audit", "load", "chaos", "commands"},
 }

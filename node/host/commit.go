@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"teahouse/node/membership"
+	"teahouse/pkg/base/setting"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/store"
@@ -29,7 +30,8 @@ type Commit struct {
 // AddFlags adds --commit-interval and --shards-per-node.
 func (c *Commit) AddFlags(f *pflag.FlagSet) {
 	f.Var((*commitInterval)(c), "commit-interval", "longest `TIME` that a busy node delays a move to commit it together with others, at most 100ms; a lightly loaded node commits at once; 0 turns group commit off")
-	f.IntVar(&c.ShardsPerNode, "shards-per-node", 0, "`NUMBER` of shards that each node leads, 1 to 8, the same on all nodes; fewer shards make larger commits, more shards balance load in smaller steps and use more cores (default 2, or 1 in a cluster created at levels 10 to 15)")
+	f.IntVar(&c.ShardsPerNode, "shards-per-node", 0, "`NUMBER` of shards that each node leads, 1 to 8; fewer shards make larger commits, more shards balance load in smaller steps and use more cores (default 2, or 1 in a cluster created at levels 10 to 15)")
+	setting.Cluster(f, setting.Plain, "commit-interval", "shards-per-node")
 }
 
 // Check validates the settings.

@@ -45,6 +45,7 @@ func (n *node) observe(c *health.Conditions, disk *diskWatch) {
 	c.When(skipped != nil, health.InventoryChangeSkipped, "has skipped a hand's change to an inventory: %v", skipped)
 	difference := n.keep.Difference()
 	c.When(difference != "", health.RetentionDiffers, "%s", difference)
+	n.settings.Problems(func(about, text string) { c.Add(health.SettingNotApplied, about, "%s", text) })
 	c.When(!n.traffic.Signs(), health.TokenKeyMismatch, "no gateway accepts its token key")
 	n.observeGameFailures(c)
 	down := n.gamesDown()

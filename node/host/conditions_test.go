@@ -2,13 +2,9 @@ package host
 
 import (
 	"errors"
-	"maps"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/spf13/pflag"
 
 	"teahouse/node/membership"
 	"teahouse/node/runtime/duty"
@@ -108,43 +104,6 @@ func TestSlowDisksAndNodes(t *testing.T) {
 	down := signed.Stats{Degraded: true}
 	if addressObstacle("127.0.0.1:0", down) == nil || addressObstacle("127.0.0.1:7700", down) != nil || addressObstacle("127.0.0.1:0", signed.Stats{}) != nil {
 		t.Error("only a new address needs the registry")
-	}
-}
-
-func TestSharedSettings(t *testing.T) {
-	parse := func(args ...string) (map[string]string, *pflag.FlagSet) {
-		var c Config
-		flags := pflag.NewFlagSet("", pflag.ContinueOnError)
-		c.AddFlags(flags)
-		if err := flags.Parse(args); err != nil {
-			t.Fatal(err)
-		}
-		return c.shared(), flags
-	}
-	usual, flags := parse()
-	for name := range usual {
-		flag := flags.Lookup(name)
-		if flag == nil {
-			continue
-		}
-		value := map[string]string{"bool": "true", "int": "7", "int64": "7", "float64": "0.7", "duration": "7s"}[flag.Value.Type()]
-		if value == "" {
-			value = "https://host/secret"
-		}
-		changed, _ := parse("--" + name + "=" + value)
-		mayBeSecret := name == "redis" || strings.HasSuffix(name, "-url")
-		if changed[name] == usual[name] || mayBeSecret && strings.Contains(changed[name], "secret") {
-			t.Errorf("--%s=%s is reported as %q", name, value, changed[name])
-		}
-		if m := regexp.MustCompile(`\(default (\w+)\)`).FindStringSubmatch(flag.Usage); m != nil {
-			if spelled, _ := parse("--" + name + "=" + strings.Replace(m[1], "512MiB", "536870912", 1)); !maps.Equal(spelled, usual) {
-				t.Errorf("--%s=%s differs from the default, %s", name, m[1], usual[name])
-			}
-		}
-	}
-	one, _ := parse("--disable=chat,clips", "--archive=ring:?quota=1GB")
-	if other, _ := parse("--disable=clips,chat,chat"); !maps.Equal(one, other) {
-		t.Errorf("%v\n%v", one, other)
 	}
 }
 

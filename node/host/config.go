@@ -172,6 +172,12 @@ type Config struct {
 
 	TokenKeyFile string // the key that signs session tokens, mode 0600
 
+	// Given has the cluster's flags that this node is given itself, which win over the cluster's settings; see settings.Given.
+	// nil = those that differ from their defaults.
+	Given map[string][]string
+	// SeedsSettings makes those flags the cluster's settings, if this node bootstraps the cluster.
+	SeedsSettings bool
+
 	// Machine lets a simulation replace the network and the disk.
 	Machine Machine
 

@@ -38,11 +38,14 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	setting.DescribeDefaultPath(f, "token-key-file", "session.key in --keys")
 	f.StringToIntVar(&c.Workers, "workers", nil, "`SIZES` of the worker pools for blocking calls, as logins=128,talks=16; each pool queues 64 jobs per worker, and a client gets BUSY when that queue is full or after 1 s in it")
 	setting.DescribeDefault(f, "workers", "tables and logins 64; lookups, boards, talks and objects 32; setups 4")
+	setting.Machine(f, "certs", "zone", "expect", "link", "insecure-peers", "advertise", "data", "token-key-file", "workers")
+	setting.Cluster(f, setting.Credential|setting.DSN, "db") // the database monitor finds a node that has another database
+	setting.Cluster(f, setting.Secret, "redis")
+	setting.Cluster(f, setting.Credential|setting.File, "redis-password-file")
 	c.AddTableFlags(f)
 }
 
-// AddTableFlags adds the flags that have the same values on all nodes of a cluster, so that programs that
-// start a whole cluster can offer them too.
+// AddTableFlags adds the flags that a program that starts a whole cluster can offer too, and pass to all its nodes.
 func (c *Config) AddTableFlags(f *pflag.FlagSet) {
 	c.Sync, c.ShrinkAfter = true, size.DefaultShrinkAfter
 	c.Pool.AddFlags(f)
@@ -63,7 +66,7 @@ func (c *Config) AddTableFlags(f *pflag.FlagSet) {
 	f.IntVar(&c.Unsettled, "unsettled", 0, "backpressure limit: a shard deals no new hands while this many finished hands wait for the database (default 256)")
 	f.IntVar(&c.MaxTables, "max-tables", 0, "maximum `NUMBER` of tables in the cluster; the coordinator's leader replicates its value to all replicas (default 100000)")
 	f.IntVar(&c.MaxShardTables, "max-shard-tables", 0, "maximum `NUMBER` of tables in a shard that this node leads (default 8192 with one shard per node, otherwise 4096)")
-	c.Capacity.AddFullAtFlag(f, "utilization of a node's busiest resource, as a `FRACTION` from 0.1 to 1, from which it takes no new tables. Use the same on all nodes")
+	c.Capacity.AddFullAtFlag(f, "utilization of a node's busiest resource, as a `FRACTION` from 0.1 to 1, from which it takes no new tables")
 	f.Float64Var(&c.Capacity.Cores, "cores", 0, "`NUMBER` of CPU cores that a node and its workers really get, such as 1.5, if steal time or a hidden quota makes that less than they can see")
 	setting.DescribeDefault(f, "cores", "the CPU affinity or cgroup quota")
 	f.BoolVar(&c.Overcommit, "overcommit", false, "start new tables even if no node has headroom for them, instead of letting their players wait; all tables then become slower")
@@ -81,6 +84,26 @@ func (c *Config) AddTableFlags(f *pflag.FlagSet) {
 	f.StringSliceVar(&c.Disable, "disable", nil, "`FEATURES` to switch off, separated by commas: chat, friends, clips, daily (the daily hand), ladder (the bot ladder), buckets (the S3 API), room-list (the list of open rooms), mahjong, gomoku")
 	f.BoolVar(&c.Echo, "echo", false, "serve the bench.echo method, for benchmarks")
 	f.StringVar(&c.BotPace, "bot-pace", "human", "thinking time of the bots that play with people: human or none")
+
+	setting.Machine(f, "sync", "keep-log", "min-free", "cores", "stop-wait")
+	setting.Cluster(f, setting.Plain, "password-memory", "password-passes", "archive-after", "time-zone", "unsettled", "max-tables", "max-shard-tables",
+		"full-at", "overcommit", "bot-strength", "bot-pace", "holds", "deserted-after", "watch-delay", "max-kept-signals", "give-up-after",
+		"shrink-after", "timeout-multiplier", "echo")
+	setting.Cluster(f, setting.Store, "archive")
+	setting.Cluster(f, setting.File, "hidden-words")
+	setting.Cluster(f, setting.Unordered, "disable")
+	setting.Cluster(f, setting.Uncompared, "keep") // RetentionDiffers reports it
+	// Only a new cluster takes its queues from these two.
+	setting.Cluster(f, setting.Uncompared|setting.File, "queues")
+	setting.Cluster(f, setting.Uncompared, "bots-after")
+	setting.ZeroMeans(f, "password-memory", "19")
+	setting.ZeroMeans(f, "password-passes", "2")
+	setting.ZeroMeans(f, "archive-after", time.Hour.String())
+	setting.ZeroMeans(f, "time-zone", "UTC")
+	setting.ZeroMeans(f, "unsettled", "256")
+	setting.ZeroMeans(f, "max-tables", "100000")
+	setting.ZeroMeans(f, "full-at", fmt.Sprint(DefaultFullAt))
+	setting.ZeroMeans(f, "max-kept-signals", fmt.Sprint(relay.DefaultTableBytes))
 }
 
 // syncPolicy is the flag for Config.Sync.

@@ -74,7 +74,7 @@ func (n *node) certificateFiles() map[string]string {
 // healthReport does not block.
 func (n *node) healthReport() *linkpb.NodeReport {
 	own := n.monitor.Report()
-	own.MaxLevel, own.TokenKeys, own.Settings = n.cfg.levels().Max, [][]byte{n.signingKey()}, n.sharedSettings()
+	own.MaxLevel, own.TokenKeys, own.Settings = n.cfg.levels().Max, [][]byte{n.signingKey()}, n.comparedSettings()
 	own.RestartObstacles = append(own.RestartObstacles, addressObstacle(n.cfg.LinkListen, n.proposals())...)
 	view := n.member.View()
 	return &linkpb.NodeReport{Name: n.name, Process: own, Members: view.Members, Unused: view.Unused(), Gateways: n.traffic.Heard()}

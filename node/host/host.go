@@ -38,6 +38,7 @@ import (
 	"teahouse/node/services/topic"
 	"teahouse/node/services/traffic"
 	"teahouse/node/services/wordlist"
+	"teahouse/node/settings"
 	"teahouse/node/storage/buckets"
 	"teahouse/node/storage/carryover"
 	"teahouse/node/storage/dbmonitor"
@@ -149,6 +150,7 @@ type node struct {
 
 	settlements, scriptCalls workwatch.Watch
 
+	settings   *settings.Service
 	monitor    *health.Monitor
 	jobs       duty.Ledger
 	tokenKeys  *carryover.Keys
@@ -173,6 +175,9 @@ func Run(ctx context.Context, cfg Config) error {
 	cfg.Ready = func(addresses map[string]string) { once.Do(func() { ready(addresses) }) }
 	for {
 		err := run(ctx, &cfg)
+		if errors.Is(err, errSettingsChanged) {
+			continue
+		}
 		if errors.Is(err, membership.ErrLetGo) {
 			cfg.Logger.Warn("the node is stopping", "reason", err)
 			return nil
@@ -199,6 +204,7 @@ func run(ctx context.Context, settings *Config) (err error) {
 	}()
 	steps := []func(context.Context) error{
 		s.loadIdentity,
+		s.loadSettings,
 		s.loadGames,
 		s.newMembership,
 		s.bindPorts,
@@ -208,14 +214,17 @@ func run(ctx context.Context, settings *Config) (err error) {
 		s.checkFiles,
 		s.connectRedis,
 		s.connectRegistry,
+		s.fetchSettings,
 		s.startTracer,
 
 		s.openDatabase,
+		s.readSettingsCopy,
 		s.openArchives,
 		s.startWorkers,
 		s.makeKeepers,
 
 		s.refuseForeignObjects,
+		s.seedSettings,
 		s.findCluster,
 		s.readDatabaseState,
 		s.openLinks,

@@ -4,6 +4,8 @@ import (
 	"fmt"
 
 	"github.com/spf13/pflag"
+
+	"teahouse/pkg/base/setting"
 )
 
 // MatchLimits bound correspondence matches while this node leads the coordinator. Zero fields take the defaults of state.Limits.
@@ -20,6 +22,12 @@ func (l *MatchLimits) AddFlags(f *pflag.FlagSet) {
 	f.Int64Var(&l.ShardBytes, "max-shard-match-bytes", 0, "`BYTES` of memory of a shard's correspondence matches at which its leader accepts no more (default 512MiB)")
 	f.IntVar(&l.Address, "max-address-matches", 0, "maximum `NUMBER` of correspondence seats and tickets that players have asked for from one client address; replicated like --max-matches (default 2000)")
 	f.IntVar(&l.TransferRate, "transfer-rate", 0, "maximum `NUMBER` of correspondence matches that move between shards in a second; the value of the coordinator's leader applies (default 500)")
+	setting.Cluster(f, setting.Plain, "max-matches", "max-shard-matches", "max-shard-match-bytes", "max-address-matches", "transfer-rate")
+	setting.ZeroMeans(f, "max-matches", "200000")
+	setting.ZeroMeans(f, "max-shard-matches", "100000")
+	setting.ZeroMeans(f, "max-shard-match-bytes", fmt.Sprint(512<<20))
+	setting.ZeroMeans(f, "max-address-matches", "2000")
+	setting.ZeroMeans(f, "transfer-rate", "500")
 }
 
 // Validate names a limit that is out of range.

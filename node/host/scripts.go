@@ -45,6 +45,9 @@ func (s *Scripts) AddFlags(f *pflag.FlagSet) {
 	setting.DescribeDefault(f, "game-workers", "the number of cores, but from 2 to 4")
 	f.DurationVar(&s.Timeout, "game-timeout", defaultScriptTimeout, "`TIME` that a --game worker may take for one request before it is replaced, from 10ms to 30s; a value above 2s also applies to a Go game's moves")
 	f.IntVar(&s.MemoryMiB, "game-memory", defaultScriptMiB, "`MIB` of resident memory that a --game worker may use before it is replaced")
+	setting.Machine(f, "game", "game-workers", "game-memory")
+	setting.Cluster(f, setting.Plain, "game-timeout")
+	setting.ZeroMeans(f, "game-timeout", defaultScriptTimeout.String())
 }
 
 // Check validates the settings.

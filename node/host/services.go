@@ -122,6 +122,7 @@ func (n *node) makeServices(profiles *account.Service, bots *ladder.Service, g g
 			Name: "restore", Run: n.restorer.Run, Status: func(s *Status) { s.Restore = n.restorer.Stats() },
 			Methods: n.coord.Current(directory.Methods(), link.MethodLocate),
 		},
+		{Name: "settings", Methods: n.settings.Methods(), Run: n.settings.Run},
 		{Name: "carryover", Run: n.saveCarryover},
 		{Name: "token keys", Run: n.saveTokenKeys},
 		{

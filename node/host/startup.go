@@ -13,6 +13,7 @@ import (
 	"teahouse/node/membership"
 	"teahouse/node/relay"
 	"teahouse/node/runtime/workers"
+	"teahouse/node/settings"
 	"teahouse/node/storage/dbmonitor"
 	"teahouse/node/storage/objects"
 	"teahouse/pkg/cluster/link"
@@ -75,7 +76,7 @@ func (s *startup) loadIdentity(context.Context) (err error) {
 	}
 	s.disk, err = raftstore.Open(cfg.Data, raftstore.Config{
 		Cluster: self.Cluster, Sync: cfg.Sync, FS: cfg.Machine.Logs, Exit: cfg.Exit, Logger: cfg.Logger,
-		Others: append(membership.Notes(), "*.json", "*.pb", blocksFile, objects.RingDir),
+		Others: append(membership.Notes(), "*.json", "*.pb", blocksFile, objects.RingDir, settings.Dir),
 	})
 	if err != nil {
 		return err

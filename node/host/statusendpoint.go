@@ -7,6 +7,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"teahouse/node/settings"
 	"teahouse/pkg/process"
 	"teahouse/pkg/process/bundle"
 	"teahouse/pkg/process/status"
@@ -58,8 +59,10 @@ func (n *node) source() status.Source {
 }
 
 func (n *node) report() bundle.Process {
+	shown, flags := n.cfg.bind()
+	secrets := settings.Redact(flags)
 	return bundle.Process{
-		Name: n.name, Version: process.Version(), Settings: n.cfg, Status: n.status(), LogFile: n.cfg.LogFile,
-		KeyFiles: []string{n.cfg.TokenKeyFile, n.cfg.Registry.TokenFile, n.cfg.Status.TokenFile, filepath.Join(n.cfg.Certs, "tls.key")},
+		Name: n.name, Version: process.Version(), Settings: *shown, Status: n.status(), LogFile: n.cfg.LogFile,
+		KeyFiles: append(secrets, n.cfg.TokenKeyFile, n.cfg.Status.TokenFile, filepath.Join(n.cfg.Certs, "tls.key")),
 	}
 }

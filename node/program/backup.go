@@ -18,6 +18,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"teahouse/node/host"
+	"teahouse/node/settings"
 	"teahouse/node/storage/backup"
 	"teahouse/node/storage/carryover"
 	"teahouse/pkg/cluster/enroll"
@@ -299,7 +300,7 @@ func (r *restoreFlags) selectParts(node *host.Config, hasBackup bool) error {
 	}
 	dsnFile := strings.TrimPrefix(node.Database, "file:")
 	r.target.Stay = append(gormstore.SQLiteFiles(dsn), dsnFile, node.Certs, r.id.dir, node.TokenKeyFile, node.Registry.TokenFile, node.Queues,
-		string(node.Keys), filepath.Join(node.Data, enroll.NameFile))
+		string(node.Keys), filepath.Join(node.Data, enroll.NameFile), filepath.Join(node.Data, settings.Dir))
 	return nil
 }
 

@@ -39,11 +39,17 @@ func addJoinFlags(cfg *host.Config, f *pflag.FlagSet) *joining {
 	setting.DescribeDefault(f, "name", "the host name with a random suffix")
 	f.StringVar((*string)(&cfg.Keys), "keys", "", "`DIRECTORY` for the cluster's issuer and session keys; a node that has them needs no token")
 	setting.DescribeDefaultPath(f, "keys", "keys in --data")
+	setting.Machine(f, "init", "join-token-file", "name", "keys")
 	return j
 }
 
 // loadStored completes the configuration of a command that works with a node's data directory.
-func (j *joining) loadStored() error { return j.locate() }
+func (j *joining) loadStored() error {
+	if err := j.locate(); err != nil {
+		return err
+	}
+	return j.applySettings()
+}
 
 // locate fills in the directories of a node that was given none.
 func (j *joining) locate() (err error) {

@@ -16,6 +16,7 @@ import (
 	"teahouse/node/app"
 	"teahouse/node/host"
 	"teahouse/node/program/drained"
+	"teahouse/pkg/base/setting"
 	"teahouse/pkg/base/teardown"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/game"
@@ -50,6 +51,7 @@ The first SIGTERM or SIGINT shuts the node down gracefully, once the cluster can
 stops it immediately. SIGHUP reopens the log file and rereads --config.`,
 			Example: "  teahouse-node --init --db file:db.dsn\n  teahouse-node --join 10.0.0.1 --join-token-file node.token\n  teahouse-node --config teahouse.yaml --print-config",
 			Args:    process.NoArgs,
+			PreRunE: func(*cobra.Command, []string) error { return join.applySettings() },
 			RunE: func(cmd *cobra.Command, _ []string) error {
 				if gormstore.ShowsPassword(cfg.Database) && strings.Contains(strings.Join(os.Args, " "), cfg.Database) {
 					return errors.New("--db contains a password, which every user of this machine can read in the process list: put the address in a file " +
@@ -78,6 +80,7 @@ stops it immediately. SIGHUP reopens the log file and rereads --config.`,
 		join = addJoinFlags(&cfg, cmd.Flags())
 		async.AddFlags(cmd.Flags())
 		cmd.Flags().BoolVar(&idle, "idle-after-drain", false, "after a drain, keep running as live but not ready instead of exiting; for containers that restart whenever they exit")
+		setting.Machine(cmd.Flags(), "idle-after-drain")
 		process.GroupFlags(cmd, flagGroups...)
 		cmd.AddCommand(adminCommand(join), backupCommand(p, join), restoreCommand(p, join), databaseCommand(p), checkMatchesCommand(p, games), checkTablesCommand(p, games))
 		return cmd

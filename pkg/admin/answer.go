@@ -10,12 +10,13 @@ import (
 
 	"teahouse/pkg/admin/operator"
 	"teahouse/pkg/base/textfile"
+	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/wire"
 	"teahouse/pkg/wire/wirepb"
 )
 
-// maxBody limits a request body, in bytes. The largest is queues.json, for which nodes have the same limit.
-const maxBody = 256 << 10
+// maxBody limits a request body, in bytes. Nodes have the same limit for queues.json. Only settings, with their files in base64, may be larger.
+const maxBody, maxSettingsBody = 256 << 10, 5 << 20
 
 // problem is an error response in the format of RFC 9457.
 type problem struct {
@@ -41,9 +42,13 @@ func body(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 	if kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type")); err != nil || kind != "application/json" {
 		return nil, problem{Status: http.StatusUnsupportedMediaType, Detail: "the request body must have Content-Type application/json"}
 	}
-	text, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
+	limit := int64(maxBody)
+	if r.URL.Path == prefix+rpcPath(link.MethodSettings) {
+		limit = maxSettingsBody
+	}
+	text, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))
 	if _, long := errors.AsType[*http.MaxBytesError](err); long {
-		return nil, problem{Status: http.StatusRequestEntityTooLarge, Detail: fmt.Sprintf("the request body exceeds %d bytes", maxBody)}
+		return nil, problem{Status: http.StatusRequestEntityTooLarge, Detail: fmt.Sprintf("the request body exceeds %d bytes", limit)}
 	}
 	if err == nil && len(text) == 0 {
 		err = errors.New("the request body is empty")

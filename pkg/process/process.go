@@ -139,7 +139,7 @@ func (p *Process) prepare(root *cobra.Command, name string) {
 				return usageError{err}
 			}
 		}
-		if err := checkNumbers(cmd.Flags()); err != nil {
+		if err := CheckNumbers(cmd.Flags()); err != nil {
 			return usageError{err}
 		}
 		log, err := logging.Open(p.Log)
@@ -154,9 +154,9 @@ func (p *Process) prepare(root *cobra.Command, name string) {
 	}
 }
 
-// checkNumbers rejects values that no flag accepts: negative numbers and durations (also in lists), NaN and infinity. The
+// CheckNumbers rejects values that no flag accepts: negative numbers and durations (also in lists), NaN and infinity. The
 // check is here because the packages that use the values do not know their flags' names.
-func checkNumbers(flags *pflag.FlagSet) (err error) {
+func CheckNumbers(flags *pflag.FlagSet) (err error) {
 	flags.VisitAll(func(f *pflag.Flag) {
 		var negative bool
 		switch value := f.Value.String(); f.Value.Type() {

@@ -10,11 +10,13 @@ import (
 	"os"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"teahouse/pkg/base/setting"
 	"teahouse/pkg/base/textfile"
 	"teahouse/pkg/base/value"
 	"teahouse/pkg/cluster/peer"
@@ -204,6 +206,10 @@ func (s *settings) print(to io.Writer) error {
 		if f.Name == configFlag || !isSetting(f) || f.Hidden {
 			return
 		}
+		if shown, filled := setting.Filled(f); filled { // a comment, because a node that read the line would no longer follow the cluster
+			fmt.Fprintf(out, "  # %-50s # cluster\n", f.Name+": "+strconv.Quote(shown))
+			return
+		}
 		fmt.Fprintf(out, "  %-52s # %s\n", f.Name+": "+written(f), cmp.Or(s.from[f.Name], "default"))
 	})
 	_, err := io.WriteString(to, out.String())
@@ -261,7 +267,7 @@ func (p *Process) reload() {
 	next.prepare(root, root.Name())
 	err := root.ParseFlags(p.args)
 	if err == nil {
-		err = cmp.Or(next.settings.settle(os.Environ()), checkNumbers(root.Flags()))
+		err = cmp.Or(next.settings.settle(os.Environ()), CheckNumbers(root.Flags()))
 	}
 	if err != nil {
 		p.Logger().Error("configuration reload failed; keeping the current settings", "err", err)

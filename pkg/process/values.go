@@ -91,7 +91,7 @@ func translationOf(f *pflag.Flag) translation {
 		return scalar(value.Duration)
 	case "float64":
 		return func(text string) ([]string, error) {
-			if _, err := strconv.ParseFloat(text, 64); err == nil { // checkNumbers refuses NaN and infinity
+			if _, err := strconv.ParseFloat(text, 64); err == nil { // CheckNumbers refuses NaN and infinity
 				return []string{text}, nil
 			}
 			return scalar(value.Float)(text)

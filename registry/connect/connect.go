@@ -23,6 +23,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/base/setting"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/registry"
 	"teahouse/registry/consul"
@@ -68,6 +69,9 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.Addr, "registry", Scheme+DefaultListen, "`ADDRESS` of the registry: teahouse://HOST:PORT for the embedded registry, HOST:PORT or https://HOST:PORT for a Consul agent")
 	f.StringVar(&c.TokenFile, "registry-token-file", "", "`FILE` with the token of the embedded registry, or an ACL token of Consul, mode 0600; reloaded when it changes")
 	f.StringArrayVar(&c.Seeds, "join", nil, "`HOST` of any node of the cluster, or HOST:PORT if its link port is not "+LinkPort+"; a name may have several addresses; may be repeated")
+	setting.Machine(f, "join")
+	setting.Cluster(f, setting.Credential, "registry") // each machine may have its own Consul agent
+	setting.Cluster(f, setting.Credential|setting.File, "registry-token-file")
 }
 
 // IsSet reports whether the operator has chosen a registry. The default address alone is no choice, because that registry needs a token.

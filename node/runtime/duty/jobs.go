@@ -35,6 +35,7 @@ var (
 	Reconciliation = Job{Name: "reconciliation", Within: 24 * time.Hour, Database: true}
 	Retention      = Job{Name: "retention", Within: 24 * time.Hour, Database: true}
 	SecretReload   = Job{Name: "backend secret", Within: usual}
+	SettingsCopy   = Job{Name: "settings copy", Within: usual, Database: true}
 	Takedowns      = Job{Name: "takedowns", Within: usual, Database: true}
 	Visits         = Job{Name: "visits", Within: usual, Database: true}
 	WebhookExpiry  = Job{Name: "webhook expiry", Within: usual, Database: true}

@@ -63,6 +63,12 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.AppURL, "app-url", "", "`URL` that answers the app.* calls for which this program has no Go handler")
 	f.DurationVar(&c.AppTimeout, "app-timeout", 0, "`TIME` limit of an app.* call, at most 9s (default 5s)")
 	f.IntVar(&c.AppRate, "app-rate", 0, "`NUMBER` of app.* calls per second and player, with a burst of twice as many (default 10)")
+	setting.Cluster(f, setting.Plain, "no-guest-login", "no-password-login", "webhook-backlog", "app-timeout", "app-rate")
+	setting.Cluster(f, setting.Secret, "webhook-url", "app-url")
+	setting.Cluster(f, setting.Secret|setting.File, "backend-secret-file")
+	setting.ZeroMeans(f, "webhook-backlog", "1000000")
+	setting.ZeroMeans(f, "app-timeout", defaultAppTimeout.String())
+	setting.ZeroMeans(f, "app-rate", fmt.Sprint(defaultAppRate))
 }
 
 // Validate checks the settings without reading a file or contacting a server.

@@ -42,6 +42,9 @@ func (c *Config) addOIDCFlags(f *pflag.FlagSet) {
 	setting.DescribeDefault(f, "oidc-client-secret-file", "a public client")
 	f.StringArrayVar(&o.FormerIssuers, "oidc-former-issuer", nil, "the provider's original issuer `URL`, whose accounts and bans it keeps after a move")
 	f.StringArrayVar(&o.NewIssuers, "oidc-new-issuer", nil, "confirm that the issuer with this `URL` has other users than the one that it replaces")
+	setting.Cluster(f, setting.Plain, "oidc-issuer", "oidc-audience", "oidc-jwks", "oidc-name-claim", "oidc-label", "oidc-login-url", "oidc-client-id", "oidc-former-issuer")
+	setting.Cluster(f, setting.Secret|setting.File, "oidc-client-secret-file")
+	setting.Cluster(f, setting.Uncompared, "oidc-new-issuer") // it matters only until the issuer has an account
 }
 
 // repeated is a list flag whose first value has a field of its own.

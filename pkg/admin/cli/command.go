@@ -44,7 +44,7 @@ func New(own func(context.Context) (admin.Cluster, error)) *cobra.Command {
 	Group(cmd, "Games and tables", gamesCommand(t), matchesCommand(t), endTableCommand(t))
 	Group(cmd, "Stored data", boardsCommand(t), retentionCommand(t), webhooksCommand(t), objectsCommand(t))
 	Group(cmd, "Moderation", moderationCommands(t)...)
-	Group(cmd, "Maintenance and diagnostics", maintenanceCommand(t), levelCommand(t), gatewayCommand(t), revokeCommand(t),
+	Group(cmd, "Maintenance and diagnostics", settingsCommand(t), maintenanceCommand(t), levelCommand(t), gatewayCommand(t), revokeCommand(t),
 		logLevelCommand(t), auditCommand(t), bundleCommand(t), rpcCommand(t))
 	escapeOutput(cmd)
 	return cmd

@@ -63,6 +63,7 @@ const (
 	RetentionDiffers          = "RetentionDiffers"
 	RevocationsNearLimit      = "RevocationsNearLimit"
 	RevocationsUnsaved        = "RevocationsUnsaved"
+	SettingNotApplied         = "SettingNotApplied"
 	SettingsDiffer            = "SettingsDiffer"
 	SettlementDelayed         = "SettlementDelayed"
 	ShardWithoutLeader        = "ShardWithoutLeader"
@@ -148,6 +149,7 @@ var kinds = []kind{
 	{name: RedisDegraded, severity: ticket, after: settling, service: "Redis", causes: byPauses},
 	{name: IdentityProviderDown, severity: ticket, after: settling},
 	{name: ReleasesDiffer, severity: ticket, source: diagnosed},
+	{name: SettingNotApplied, severity: ticket},
 	{name: SettingsDiffer, severity: ticket, source: diagnosed},
 	{name: RetentionDiffers, severity: ticket},
 	{name: DrainSuspended, severity: ticket, after: settling},

@@ -7,6 +7,8 @@ import (
 	"strconv"
 
 	"github.com/spf13/pflag"
+
+	"teahouse/pkg/base/setting"
 )
 
 // variable is the setting's name in the environment.
@@ -22,6 +24,7 @@ func byDefault(system, arch string) bool { return system == "linux" && arch == "
 func (o *Options) AddFlags(fs *pflag.FlagSet) {
 	fs.BoolVar(&o.Enabled, "async-teardown", byDefault(runtime.GOOS, runtime.GOARCH),
 		"run a helper process so that a killed node's sockets close before its memory is freed, which speeds up failover; Linux only, and off by default on arm64, where it is untested")
+	setting.Machine(fs, "async-teardown")
 }
 
 // Start starts the process that will free this one's memory, if that is enabled; stop ends it. Kernels before 5.9 and some sandboxes

@@ -36,6 +36,15 @@ func queuesAction(m *linkpb.Queues) string {
 	return option(len(m.File) > 0 && !m.DryRun, fmt.Sprintf("queues set, a file of %d bytes", len(m.File)))
 }
 
+// settingsAction omits the values, which may be secret.
+func settingsAction(m *linkpb.Settings) string {
+	var changes []string
+	for _, s := range m.Change {
+		changes = append(changes, fmt.Sprintf("%s %.40q", cmp.Or(option(len(s.Values) > 0, "set"), "reset"), s.Name))
+	}
+	return option(len(changes) > 0 && !m.DryRun, fmt.Sprintf("settings %.900s", strings.Join(changes, ", ")))
+}
+
 func banAction(m *linkpb.Ban) string {
 	return fmt.Sprint(strings.ToLower(m.What.String()), " ", m.Player) + option(m.LastsMs > 0, fmt.Sprint(" --for ", time.Duration(m.LastsMs)*time.Millisecond))
 }

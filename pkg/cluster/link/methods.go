@@ -125,6 +125,10 @@ const (
 	MethodNodeReport = "cluster.node-report" // no payload, from a node to any other
 	MethodBeacon     = "cluster.beacon"      // Beacon, from a node to any other
 
+	// settings.proto has their messages:
+	MethodSettings     = "cluster.settings"      // Settings, from an operator to the coordinator's leader
+	MethodSyncSettings = "cluster.sync-settings" // SyncSettings, from a node to any other
+
 	// tables.proto has their messages:
 	MethodEndTable = "cluster.end-table" // EndTable, from an operator to the coordinator's leader
 	MethodAbort    = "cluster.abort"     // EndTable, from the coordinator's leader to the leader of the shard of Request.table
@@ -171,6 +175,7 @@ var methods = []Method{
 	{Name: MethodPlayerMatches, Caller: peer.RoleNode, Target: ToCoordinator},
 	{Name: MethodReplicas, Caller: peer.RoleNode, Target: ToNode},
 	{Name: MethodNodeReport, Caller: peer.RoleNode, Target: ToNode},
+	{Name: MethodSyncSettings, Caller: peer.RoleNode, Target: ToNode, Mutates: true},
 	{Name: MethodBeacon, Caller: peer.RoleNode, Target: ToNode},
 	{Name: MethodTell, Caller: peer.RoleNode, Target: ToNode, Mutates: true},
 	{Name: MethodStale, Caller: peer.RoleNode, Target: ToNode, Mutates: true},
@@ -233,6 +238,7 @@ var methods = []Method{
 	{Name: MethodPublicChat, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.PublicChat), Reply: new(linkpb.PublicChat), Mutates: true, action: described(publicChatAction)},
 	{Name: MethodEvidence, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.Evidence), Reply: new(linkpb.EvidenceReply)},
 	{Name: MethodJoinTokens, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.JoinTokens), Reply: new(linkpb.JoinTokensReply), Mutates: true, action: described(joinTokensAction)},
+	{Name: MethodSettings, Caller: peer.RoleAdmin, Target: ToCoordinator, Request: new(linkpb.Settings), Reply: new(linkpb.SettingsReply), Mutates: true, action: described(settingsAction)},
 	{Name: MethodWhy, Caller: peer.RoleAdmin, Target: ToCoordinator},
 	{Name: MethodSeat, Caller: peer.RoleAdmin, Target: ToShard},
 	{Name: MethodSpare, Caller: peer.RoleAdmin, Target: ToGroup},

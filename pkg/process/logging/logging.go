@@ -70,6 +70,7 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.Format, "log-format", c.Format, "`FORMAT` of log lines: text or json")
 	f.StringVar(&c.File, "log-file", c.File, "`FILE` to append the log to; it may be rotated, truncated or deleted at any time")
 	setting.DescribeDefault(f, "log-file", "standard error")
+	setting.Machine(f, "log-level", "log-format", "log-file")
 }
 
 // levelName is a slog.Level that parses user input.

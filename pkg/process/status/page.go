@@ -47,6 +47,7 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.TokenFile, "status-token-file", "", "`FILE` with the bearer token for /status and /metrics, mode 0600, at least 16 characters; reloaded when it changes")
 	setting.DescribeDefault(f, "status-token-file", "none")
 	f.BoolVar(&c.Pprof, "status-pprof", false, "also serve Go profiles at /debug/pprof/; requires --status-token-file")
+	setting.Machine(f, "status", "status-token-file", "status-pprof")
 }
 
 const (

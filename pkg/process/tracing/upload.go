@@ -47,6 +47,7 @@ const defaultShare = 0.01
 func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.Collector, "traces", "", "`URL` of an OpenTelemetry collector (OTLP over HTTP), such as http://127.0.0.1:4318")
 	setting.DescribeDefault(f, "traces", "OTEL_EXPORTER_OTLP_ENDPOINT; tracing is off without either")
+	setting.Machine(f, "traces")
 }
 
 func (c *Config) AddShare(f *pflag.FlagSet) {

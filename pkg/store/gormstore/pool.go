@@ -40,6 +40,7 @@ func (p *Pool) AddFlags(f *pflag.FlagSet) {
 	f.DurationVar(&p.Wait, "db-wait", 0, "`TIME` a call waits for a database connection before it fails with BUSY (default 1s)")
 	f.DurationVar(&p.LockTimeout, "db-lock-timeout", 0, "`TIME` a transaction waits for a lock (default 2s)")
 	f.DurationVar(&p.Timeout, "db-timeout", 0, "`TIME` limit for one database call; migrations have none (default 5s)")
+	setting.Machine(f, "db-connections", "db-idle", "db-lifetime", "db-wait", "db-lock-timeout", "db-timeout")
 }
 
 func (p Pool) withDefaults(d *dialect) (Pool, error) {

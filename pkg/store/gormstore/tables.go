@@ -71,7 +71,7 @@ func tables() []table {
 		{"object_parts", "a part of an object", "node/storage/buckets", "as long as the object", "INSERT, UPDATE, DELETE", "*"},
 		{"object_pieces", "a piece of a part in the object store", "node/storage/buckets", "until it is deleted from the object store", "INSERT, DELETE", "*"},
 		{"births", "the cluster's bootstrap record; there is one row", "the nodes that bootstrap the cluster", always, "INSERT, UPDATE", "*"},
-		{"carryover", "a part of the coordinator's state that a restore keeps; `kind` 1 is the operators' settings, 2 a rated challenge that counts toward a limit, 3 a challenge, 4 a correspondence ticket and 5 a queue penalty", "the coordinator's leader", "as long as the coordinator has it", "INSERT, UPDATE, DELETE", ""},
+		{"carryover", "a part of the coordinator's state that a restore keeps; `kind` 0 is the nodes' settings without their secrets, 1 the operators' settings, 2 a rated challenge that counts toward a limit, 3 a challenge, 4 a correspondence ticket and 5 a queue penalty", "the coordinator's leader", "as long as the coordinator has it", "INSERT, UPDATE, DELETE", ""},
 		{"marks", "the progress of a background task, such as saving revocations; the time of a node's last write or test write, or one in which no node wrote; a retention period of the cluster or a node; a takedown of content; or a revoked certificate, public token key or other setting that a restore keeps", "the nodes", always, "INSERT, UPDATE", "*"},
 		{"retention", "the highest term of a leader that has deleted expired data; there is one row", "the coordinator's leader", always, "INSERT, UPDATE", "*"},
 		{"goose_db_version", "an applied migration", "migrations", always, "", "*"},

@@ -42,6 +42,9 @@ func (a *Access) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&a.KeyFile, "redis-key-file", "", "PEM `FILE` with the key of --redis-cert-file, mode 0600")
 	f.StringVar(&a.ServerName, "redis-server-name", "", "`NAME` to verify in the Redis certificates")
 	setting.DescribeDefault(f, "redis-server-name", "the host that is dialed")
+	setting.Cluster(f, setting.Uncompared, "redis-user", "redis-sentinel-user", "redis-server-name")
+	setting.Cluster(f, setting.Uncompared|setting.File, "redis-ca-file")
+	setting.Cluster(f, setting.Credential|setting.File, "redis-sentinel-password-file", "redis-cert-file", "redis-key-file")
 }
 
 // applyAccess adds the settings to the options and the dialer that the URL has given.
