@@ -28,7 +28,11 @@ func (t *Transport) greet(nc net.Conn, who Peer, p Protocol, want Target) (*Conn
 	if err != nil {
 		return nil, err
 	}
-	if theirs.Outdated {
+	if t.live.isRevoked(who) {
+		return nil, who.errRevoked()
+	}
+	// A node discards its data on this word, so only the node that it has dialed may give it.
+	if isDialed := who.Role == RoleNode && (want.Name == "" || who.Name == want.Name); theirs.Outdated && (isDialed || !t.Proven()) {
 		if t.cfg.Outdated != nil {
 			t.cfg.Outdated(who)
 		}
