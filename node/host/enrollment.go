@@ -112,6 +112,7 @@ func (e enrolling) Grant(role string) (g enroll.Grant, err error) {
 	if g.SessionSecret, err = keyfile.ReadPrivatePEM(cfg.TokenKeyFile, maxKeyFile); err != nil {
 		return g, err
 	}
+	g.Settings, err = e.n.settings.Export()
 	return g, err
 }
 

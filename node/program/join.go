@@ -14,6 +14,7 @@ import (
 
 	"teahouse/node/host"
 	"teahouse/node/host/address"
+	"teahouse/node/settings"
 	"teahouse/pkg/base/keyfile"
 	"teahouse/pkg/base/retry"
 	"teahouse/pkg/base/setting"
@@ -36,7 +37,7 @@ func addJoinFlags(cfg *host.Config, f *pflag.FlagSet) *joining {
 	f.BoolVar(&j.init, "init", false, "start a new cluster with this node, and write its keys and join tokens to --keys; harmless at later starts")
 	f.StringVar(&j.tokenFile, "join-token-file", "", "`FILE` with the token with which this node joins a cluster, mode 0600; not needed once it has joined")
 	f.StringVar(&cfg.Name, "name", "", "`NAME` of this node, which cannot change later")
-	setting.DescribeDefault(f, "name", "the host name with a random suffix")
+	setting.DescribeDefault(f, "name", "the host name with a unique suffix")
 	f.StringVar((*string)(&cfg.Keys), "keys", "", "`DIRECTORY` for the cluster's issuer and session keys; a node that has them needs no token")
 	setting.DescribeDefaultPath(f, "keys", "keys in --data")
 	setting.Machine(f, "init", "join-token-file", "name", "keys")
@@ -116,15 +117,20 @@ func (j *joining) obtainKeys(ctx context.Context) (err error) {
 		err = j.createKeys(ctx)
 	} else {
 		err = p.JoinAsNode(ctx, func(g enroll.Grant) error {
-			return g.CheckRegistry(cfg.Registry.Chosen())
+			if err := g.CheckRegistry(cfg.Registry.Chosen()); err != nil {
+				return err
+			}
+			return settings.Import(cfg.Data, g.Settings)
 		})
 	}
 	if err != nil {
 		return err
 	}
 	cfg.TokenKeyFile = cmp.Or(cfg.TokenKeyFile, cfg.Keys.SessionSecret())
-	cfg.Name, err = p.SettleName()
-	return err
+	if cfg.Name, err = p.SettleName(); err != nil {
+		return err
+	}
+	return j.applySettings()
 }
 
 // createKeys makes those keys that are missing. It makes no root key for a database that another cluster uses.

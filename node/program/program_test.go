@@ -66,7 +66,7 @@ func TestRestoreCommand(t *testing.T) {
 		{interrupted, data, "--replace", "interrupted; run the command again", true},
 	} {
 		var out strings.Builder
-		cmd := restoreCommand(new(process.Process), &host.Config{Database: dsn, Data: c.data})
+		cmd := restoreCommand(new(process.Process), &joining{cfg: &host.Config{Database: dsn, Data: c.data}})
 		cmd.SilenceUsage = true
 		cmd.SetOut(&out)
 		cmd.SetErr(&out)
