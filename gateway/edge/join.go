@@ -22,7 +22,7 @@ func (f *Flags) addJoin(fs *pflag.FlagSet) {
 	f.flags = fs
 	fs.StringVar(&f.joining.TokenFile, "join-token-file", "", "`FILE` with the token with which this gateway joins a cluster, mode 0600; not needed once it has joined")
 	fs.StringVar(&f.joining.Name, "name", "", "`NAME` of this gateway, which cannot change later")
-	setting.DescribeDefault(fs, "name", "the host name with a random suffix")
+	setting.DescribeDefault(fs, "name", "the host name with a unique suffix")
 	fs.StringVar(&f.joining.Data, "data", "", "`DIR` for the keys of a gateway that joins with a token, used by this gateway only")
 	setting.DescribeDefaultPath(fs, "data", ".teahouse/gateway in the home directory")
 }

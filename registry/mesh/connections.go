@@ -2,8 +2,11 @@ package mesh
 
 import (
 	"context"
+	"maps"
 	"sync"
 	"time"
+
+	"golang.org/x/time/rate"
 
 	"teahouse/pkg/base/retry"
 	"teahouse/pkg/cluster/peer"
@@ -15,8 +18,10 @@ const (
 	dialEvery = time.Second
 	// seedEvery is how often a process that has a node's list still tries its seeds. That reunites a cluster whose addresses have all changed.
 	seedEvery = 10 * time.Second
-	// maxAccepted limits the connections that a node accepts from processes of one name.
-	maxAccepted = 32
+	// maxPerName limits the connections that a node accepts from processes of one name, and maxPerRole those from all of one role.
+	maxPerName, maxPerRole = 32, 1024
+	// changesAtOnce is how often a process may change its entry before a node takes only one change a second. Each goes to all processes.
+	changesAtOnce = 20
 )
 
 var protocol = peer.Protocol{Name: "mesh", Versions: versions.Range{Min: 1, Max: 1}}
@@ -82,7 +87,7 @@ func (r *Registry) trySeeds(visit func(addr string, work func())) {
 func (r *Registry) dial(name, addr string) {
 	self := r.cfg.Transport.Self()
 	node := peer.Identity{Cluster: self.Cluster, Role: peer.RoleNode, Name: name}
-	if node == self || r.count(source{peer: node}) > 0 {
+	if node == self || r.count(func(s *source) bool { return s.peer == node && !s.accepted }) > 0 {
 		return
 	}
 	if conn, err := r.cfg.Transport.Dial(r.ctx, protocol, addr, peer.Target{Role: node.Role, Name: name}); err == nil {
@@ -90,12 +95,12 @@ func (r *Registry) dial(name, addr string) {
 	}
 }
 
-// count returns the number of connections with the peer and direction of like.
-func (r *Registry) count(like source) (n int) {
+// count returns the number of connections that match.
+func (r *Registry) count(matches func(*source) bool) (n int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for s := range r.sources {
-		if s.peer == like.peer && s.accepted == like.accepted {
+		if matches(s) {
 			n++
 		}
 	}
@@ -107,7 +112,9 @@ func (r *Registry) exchange(conn *peer.Conn, s *source) {
 	ctx, cancel := context.WithCancel(r.ctx)
 	defer cancel()
 	context.AfterFunc(ctx, func() { conn.Close() })
-	if r.count(*s) >= maxAccepted {
+	sameName := r.count(func(other *source) bool { return other.accepted && other.peer == s.peer })
+	sameRole := r.count(func(other *source) bool { return other.accepted && other.peer.Role == s.peer.Role })
+	if s.accepted && (sameName >= maxPerName || sameRole >= maxPerRole) {
 		return
 	}
 	r.change(func() { r.sources[s] = struct{}{} })
@@ -116,14 +123,25 @@ func (r *Registry) exchange(conn *peer.Conn, s *source) {
 		defer cancel()
 		send(ctx, conn, func() (entries, <-chan struct{}) { return r.offer(s) })
 	})
-	receive(conn, s.mayReport, func(all entries) { r.change(func() { s.entries = all }) })
+	changes := rate.NewLimiter(1, changesAtOnce)
+	receive(conn, s.mayReport, func(all entries) {
+		if !s.accepted || changes.Wait(ctx) == nil {
+			r.change(func() { s.entries = all })
+		}
+	})
 }
 
 // offer returns the entries to send over a connection. A node passes on only what it has first hand, so no entry outlives its process.
 func (r *Registry) offer(to *source) (_ entries, changed <-chan struct{}) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.collectLocked(func(s *source) bool { return to.accepted && s.accepted }), r.changed
+	if !to.accepted {
+		return maps.Clone(r.own), r.changed
+	}
+	if r.list == nil {
+		r.list = r.collectLocked(func(s *source) bool { return s.accepted })
+	}
+	return r.list, r.changed
 }
 
 // maxListed limits the entries of a node's list.
@@ -136,5 +154,6 @@ func (s *source) mayReport(e entry, sent int) bool {
 		return i.Validate() == nil && sent < maxListed
 	}
 	isOwn := i.Role == s.peer.Role && i.Name == s.peer.Name && i.ID == i.Name
-	return i.Validate() == nil && isOwn && sent == 0
+	hasServer := i.Server != "" // it is part of the key, so a gateway could multiply its entries with it
+	return i.Validate() == nil && isOwn && sent == 0 && (!hasServer || i.Role == peer.RoleNode)
 }

@@ -38,6 +38,7 @@ type Registry struct {
 	mu      sync.Mutex
 	own     entries
 	sources map[*source]struct{}
+	list    entries       // what a node sends to all its accepted connections; nil after a change
 	version uint64        // counts the changes of own and sources
 	changed chan struct{} // closed and replaced at each change
 }
@@ -103,6 +104,7 @@ func (r *Registry) change(edit func()) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	edit()
+	r.list = nil
 	r.version++
 	close(r.changed)
 	r.changed = make(chan struct{})

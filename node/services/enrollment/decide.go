@@ -25,7 +25,7 @@ func (s *Service) decide(ctx context.Context, m *linkpb.Enroll) *linkpb.EnrollRe
 	}
 	i := slices.IndexFunc(tokens, func(t gormstore.JoinToken) bool { return t.Digest == m.Token && t.Role == m.Role })
 	if i < 0 {
-		return &linkpb.EnrollReply{Refused: "the cluster does not know this token: it is mistyped, or newer than the backup from which the cluster was restored"}
+		return &linkpb.EnrollReply{Refused: "the cluster does not know this token: it may be newer than the backup from which the cluster was restored"}
 	}
 	refused := whyUnusable(tokens[i], time.Now())
 	if refused == "" && s.isTaken(m.Role, m.Name) {

@@ -13,7 +13,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/runtime/service"
-	"teahouse/node/runtime/workers"
 	"teahouse/pkg/cluster/enroll"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
@@ -50,12 +49,17 @@ type Cluster interface {
 	Audit(store.Deed)
 }
 
+// Pool runs the calls that block. workers.Pool implements it.
+type Pool interface {
+	Answer(reply service.Reply, job func(service.Reply)) error
+}
+
 // Config holds the service's dependencies.
 type Config struct {
 	Issuer  *peer.Issuer // nil = this node answers no process and creates no token, but still decides as the leader
 	Store   Store
 	Cluster Cluster
-	Pool    *workers.Pool
+	Pool    Pool
 	Logger  *slog.Logger
 }
 

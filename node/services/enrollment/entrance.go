@@ -50,6 +50,11 @@ func refuse(format string, args ...any) enroll.Reply {
 	return enroll.Reply{Refused: fmt.Sprintf(format, args...)}
 }
 
+// refuseHere is refuse for a cause that may lie with this node.
+func refuseHere(format string, args ...any) enroll.Reply {
+	return enroll.Reply{Refused: fmt.Sprintf(format, args...), OnlyHere: true}
+}
+
 func postpone(format string, args ...any) enroll.Reply {
 	return enroll.Reply{Refused: fmt.Sprintf(format, args...), Temporary: true}
 }
@@ -60,14 +65,14 @@ func (s *Service) answer(ctx context.Context, req enroll.Request, cert *x509.Cer
 		return postpone("too many attempts from %s", from)
 	}
 	if s.cfg.Cluster.IsRevoked(s.cfg.Issuer.Serial()) {
-		return refuse("the issuer that this token or certificate is from has been revoked; join with a token of the cluster's new issuer")
+		return refuseHere("the issuer that this token or certificate is from has been revoked; join with a token of the cluster's new issuer")
 	}
 	key, isEd25519 := cert.PublicKey.(ed25519.PublicKey)
 	if !isEd25519 {
 		return refuse("the key is not an Ed25519 key")
 	}
 	if skew := time.Until(req.Now); skew.Abs() > enroll.MaxSkew {
-		return refuse("this machine's clock says %s, and the node's %s; they may differ by %v, so correct the one that is wrong",
+		return refuseHere("this machine's clock says %s, and the node's %s; they may differ by %v, so correct the one that is wrong",
 			moment(req.Now), moment(time.Now()), enroll.MaxSkew)
 	}
 	if req.Token == "" {
@@ -79,6 +84,12 @@ func (s *Service) answer(ctx context.Context, req enroll.Request, cert *x509.Cer
 	}
 	if err != nil {
 		return refuse("%v", err)
+	}
+	if !token.IsFrom(s.cfg.Issuer) {
+		return refuse("the token is wrong: this cluster has not made it, or it was changed when it was copied")
+	}
+	if token.Role == peer.RoleGateway && enroll.IsAnothersName(req.Name, key) {
+		return refuse("the name %s was derived for another process; choose another --name, or omit it", req.Name)
 	}
 	if !versions.JoinTokens.At(s.cfg.Cluster.Level()) {
 		return postpone("the cluster's level is too low for join tokens: finish its upgrade with admin level raise")

@@ -29,7 +29,7 @@ func AcceptTokens(ctx context.Context, db Store, issuer *peer.Issuer, tokens []e
 	}
 	for _, t := range tokens {
 		digest := t.Digest(issuer)
-		if t.Pin != issuer.Pin() || slices.ContainsFunc(known, func(k gormstore.JoinToken) bool { return k.Digest == digest }) {
+		if !t.IsFrom(issuer) || slices.ContainsFunc(known, func(k gormstore.JoinToken) bool { return k.Digest == digest }) {
 			continue
 		}
 		if err := db.SaveJoinToken(ctx, gormstore.JoinToken{Digest: digest, Role: t.Role, CreatedMs: time.Now().UnixMilli()}); err != nil {

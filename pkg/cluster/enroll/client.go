@@ -173,6 +173,8 @@ func (c Client) ask(ctx context.Context, addr string, a application) (Grant, err
 		return Grant{}, fmt.Errorf("has not answered (%w)", causeOf(err))
 	case reply.Temporary:
 		return Grant{}, undecided(reply.Refused)
+	case reply.OnlyHere:
+		return Grant{}, refusal{cause: "refuses: " + reply.Refused}
 	case reply.Refused != "":
 		return Grant{}, refusal{reply.Refused, true}
 	}

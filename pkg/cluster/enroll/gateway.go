@@ -1,6 +1,7 @@
 package enroll
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -8,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"os"
 	"time"
 
 	"teahouse/pkg/base/keyfile"
@@ -53,30 +55,34 @@ func (k Keys) HasCertificate() bool { return exists(k.path(peer.CertFile)) }
 // JoinAsGateway makes sure that Keys has a valid certificate and the public session keys. It renews a certificate that has expired,
 // and joins with the token if there is none or the cluster refuses to renew it. ownRegistry is as in Grant.CheckRegistry.
 func (p Process) JoinAsGateway(ctx context.Context, ownRegistry string) error {
-	var held application
-	if p.Keys.HasCertificate() {
-		if _, err := p.SettleName(); err != nil {
+	if !p.Keys.HasCertificate() {
+		t, err := p.token(Token{})
+		if err != nil {
 			return err
 		}
-		var err error
-		held, err = p.renewal()
-		if err != nil && !exists(p.Keys.path(joiningKeyFile)) { // otherwise a join was interrupted between two files
-			return err
-		}
+		return p.joinGateway(ctx, t, ownRegistry)
 	}
-	t, joins, err := p.token(held.cluster, held.pin)
+	held, err := p.renewal()
 	if err != nil {
 		return err
 	}
-	if now := time.Now(); !joins && (now.After(held.own.Leaf.NotAfter) || now.Before(held.own.Leaf.NotBefore)) {
-		err = p.renew(ctx, held, p.Client.insist)
-		_, refused := errors.AsType[refusal](err)
-		joins = refused && t.Role != ""
-	}
-	if !joins {
+	leaf := held.own.Leaf
+	t, err := p.token(Token{Cluster: held.cluster, Pin: held.pin})
+	if err := cmp.Or(err, p.checkName(peer.Claimed(leaf).Name)); err != nil {
 		return err
 	}
-	key, grant, err := p.join(ctx, t, held.pin != "")
+	if now := time.Now(); now.After(leaf.NotBefore) && now.Before(leaf.NotAfter) {
+		return nil
+	}
+	err = p.renew(ctx, held, p.Client.insist)
+	if _, refused := errors.AsType[refusal](err); refused && t.Pin == held.pin {
+		return p.joinGateway(ctx, t, ownRegistry)
+	}
+	return err
+}
+
+func (p Process) joinGateway(ctx context.Context, t Token, ownRegistry string) error {
+	key, grant, err := p.join(ctx, t, p.newName)
 	if err != nil {
 		return err
 	}
@@ -85,6 +91,10 @@ func (p Process) JoinAsGateway(ctx context.Context, ownRegistry string) error {
 	}
 	settings, err := json.Marshal(Settings{Registry: grant.Registry, TimeoutMultiplier: grant.TimeoutMultiplier})
 	if err != nil {
+		return err
+	}
+	// An old certificate goes first, so that an interruption does not leave it beside the new key.
+	if err := os.RemoveAll(p.Keys.path(peer.CertFile)); err != nil {
 		return err
 	}
 	files := []file{{p.Keys.path(settingsFile), settings}, {p.Keys.SessionPublic(), grant.SessionPublic}, {p.Keys.path(peer.RootsFile), grant.Roots}}

@@ -30,6 +30,7 @@ type Reply struct {
 	Grant     Grant  `json:",omitzero"`
 	Refused   string `json:",omitempty"`
 	Temporary bool   `json:",omitempty"` // the same request may succeed later
+	OnlyHere  bool   `json:",omitempty"` // the cause may lie with this node, so another one may grant the request
 }
 
 // Grant is what a process needs to run in its role. Keys and certificates are in PEM. A renewal has only the Certificate.

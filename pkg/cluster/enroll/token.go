@@ -13,6 +13,7 @@ package enroll
 
 import (
 	"crypto/rand"
+	"crypto/subtle"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -26,7 +27,7 @@ import (
 // maxToken limits a token's file, in bytes.
 const maxToken = 4 << 10
 
-var tokenFormat = regexp.MustCompile(`^teahouse-(node|gateway):([\w.-]{1,128}):([0-9a-f]{64}):([A-Z2-7]{26})$`)
+var tokenFormat = regexp.MustCompile(`^teahouse-(node|gateway):([\w.-]{1,128}):([0-9a-f]{64}):([A-Z2-7]{26}[0-9a-f]{32})$`)
 
 // Token lets its holder join one cluster in one role. Its text is teahouse-ROLE:CLUSTER:PIN:SECRET.
 type Token struct {
@@ -40,7 +41,20 @@ func NewToken(issuer *peer.Issuer, role string) (Token, error) {
 	if role != peer.RoleNode && role != peer.RoleGateway {
 		return Token{}, fmt.Errorf("a token is for a node or a gateway, not for %.32q", role)
 	}
-	return Token{role, issuer.Cluster(), issuer.Pin(), rand.Text()[:26]}, nil
+	t := Token{role, issuer.Cluster(), issuer.Pin(), rand.Text()[:randomLength]}
+	t.secret += t.Digest(issuer)
+	return t, nil
+}
+
+// randomLength is the length of the secret's first part, which has 130 random bits. The rest is the digest of the token up to there.
+const randomLength = 26
+
+// IsFrom reports whether a holder of the issuer has made the token. So a node need not take that on the word of the coordinator's
+// leader, who may hold only a stolen, earlier issuer.
+func (t Token) IsFrom(issuer *peer.Issuer) bool {
+	tag := t.secret[randomLength:]
+	t.secret = t.secret[:randomLength]
+	return subtle.ConstantTimeCompare([]byte(tag), []byte(t.Digest(issuer))) == 1
 }
 
 // ParseToken reads a token's text. The error does not quote it.

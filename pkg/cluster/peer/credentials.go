@@ -43,7 +43,7 @@ type Credentials struct {
 	warned time.Time // when the last expiry warning was logged
 	fault  error     // why the files cannot be loaded now
 
-	revoked map[string]bool // serial numbers, hexadecimal; replaced, never changed
+	live live // shared by all Transports of the process, so that one call of Revoke covers them
 }
 
 // material is the parsed content of the files. It is immutable.
@@ -158,18 +158,6 @@ func (c *Credentials) renewLocked() {
 	}
 }
 
-func (c *Credentials) revoke(serials map[string]bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.revoked = serials
-}
-
-func (c *Credentials) isRevoked(p Peer) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return p.revokedIn(c.revoked)
-}
-
 // stampOf changes when a file is replaced or written.
 func stampOf(dir string) (stamp string) {
 	for _, name := range []string{CertFile, KeyFile, RootsFile} {
@@ -246,6 +234,9 @@ func (m *material) verify(chain []*x509.Certificate) (Peer, error) {
 	id, _, err := m.chains(chain, m.self.Cluster)
 	if err != nil {
 		return Peer{Identity: id}, err
+	}
+	if m.isSuperseded(chain, id.Role) {
+		return Peer{Identity: id}, fmt.Errorf("%w: the certificate of %s is from an issuer that has been replaced", ErrStranger, id)
 	}
 	p := Peer{Identity: id, Serial: serialOf(chain[0])}
 	if isIssued(chain) {

@@ -197,6 +197,13 @@ func verifyIssued(chain []*x509.Certificate, role string, roots *x509.CertPool) 
 	return paths, err
 }
 
+// isSuperseded reports whether a gateway has to reject a node because the node's Issuer is older than the gateway's own. A gateway
+// stores no revocations, so a stolen Issuer could otherwise deceive it after each start. Nodes get a new Issuer before gateways do.
+func (m *material) isSuperseded(chain []*x509.Certificate, role string) bool {
+	gatewayMeetsNode := m.self.Role == RoleGateway && role == RoleNode
+	return gatewayMeetsNode && isIssued(m.chain) && isIssued(chain) && chain[1].NotBefore.Before(m.chain[1].NotBefore)
+}
+
 func isIssuer(subject pkix.Name) bool { return slices.Contains(subject.OrganizationalUnit, issuerUnit) }
 
 // isIssued reports whether a chain consists of a leaf from an Issuer, and that Issuer.
@@ -212,7 +219,8 @@ func poolWithoutIssuers(certs []*x509.Certificate) *x509.CertPool {
 // KeyID identifies a public key. It has the form of a serial number, because it stands for all certificates that an Issuer makes for
 // that key. So a renewal does not escape a revocation.
 func KeyID(c *x509.Certificate) string {
-	sum := sha256.Sum256(c.RawSubjectPublicKeyInfo)
+	der, _ := x509.MarshalPKIXPublicKey(c.PublicKey) // encoded again, because a certificate can spell one key in several ways
+	sum := sha256.Sum256(der)
 	return new(big.Int).SetBytes(sum[:16]).Text(16)
 }
 

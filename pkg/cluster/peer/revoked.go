@@ -13,7 +13,7 @@ type live struct {
 }
 
 // Revoke replaces the list of revoked certificates, given as in Peer.Serial. It closes their connections and refuses new ones.
-// Credentials.Check rejects their signatures too.
+// That covers all Transports with the same Credentials, and Credentials.Check rejects their signatures too.
 func (t *Transport) Revoke(serials []string) {
 	revoked := make(map[string]bool, len(serials))
 	for _, s := range serials {
@@ -28,9 +28,6 @@ func (t *Transport) Revoke(serials []string) {
 		}
 	}
 	t.live.mu.Unlock()
-	if t.cfg.Credentials != nil {
-		t.cfg.Credentials.revoke(revoked)
-	}
 	for _, c := range end {
 		t.cfg.Logger.Warn("peer: connection closed because its certificate is revoked", "peer", c.Peer.String(), "serial", c.Peer.Serial)
 		c.Close()

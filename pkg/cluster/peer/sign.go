@@ -34,7 +34,7 @@ func (c *Credentials) Check(purpose string, text []byte, s Signature) (Identity,
 	if err != nil {
 		return Identity{}, err
 	}
-	if c.isRevoked(signer) {
+	if c.live.isRevoked(signer) {
 		return Identity{}, signer.errRevoked()
 	}
 	key, ok := chain[0].PublicKey.(ed25519.PublicKey)

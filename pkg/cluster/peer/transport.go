@@ -97,7 +97,7 @@ type Transport struct {
 	run   uint64        // random id of this process
 	after atomic.Uint64 // run id of the process that this one replaces in a hot restart; 0 = none
 
-	live   live
+	live   *live
 	pauses pause.Detector
 	nodes  pause.Nodes
 }
@@ -113,7 +113,10 @@ func New(cfg Config) (*Transport, error) {
 	if cfg.Logger == nil {
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
-	t := &Transport{cfg: cfg, run: rand.Uint64()}
+	t := &Transport{cfg: cfg, run: rand.Uint64(), live: new(live)}
+	if cfg.Credentials != nil {
+		t.live = &cfg.Credentials.live
+	}
 	switch {
 	case cfg.DialTimeout < 0 || cfg.HandshakeTimeout < 0:
 		return nil, errors.New("peer: times must be positive")
