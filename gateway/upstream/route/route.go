@@ -86,7 +86,8 @@ func (s *Snapshot) Missing(reachable func(node string) bool) (reasons []string) 
 
 // Needs reports whether a group needs a leader, because it has tables or could have some.
 func (s *Snapshot) Needs(group game.GroupID) bool {
-	return !slices.Contains(s.closed, uint32(group)) && !slices.Contains(s.opening, uint32(group))
+	_, closed := slices.BinarySearch(s.closed, uint32(group)) // the list grows whenever the cluster shrinks, and callers ask for every group
+	return !closed && !slices.Contains(s.opening, uint32(group))
 }
 
 // Stalled reports whether the coordinator has declared a shard leaderless. Only then is a missing leader known not to be a fault of
