@@ -143,7 +143,9 @@ func TestRolloutPausesTheAutoscaler(t *testing.T) {
 	if err := f.Kill("gateway-1", syscall.SIGKILL); err != nil {
 		t.Fatal(err)
 	}
-	rollout, end := context.WithCancel(t.Context())
+	patient, giveUp := context.WithTimeout(t.Context(), 20*time.Second)
+	defer giveUp()
+	rollout, end := context.WithCancel(patient)
 	defer end()
 	var said []string
 	state, err := c.fixSize(rollout, func(what string) { said = append(said, what) })
@@ -165,7 +167,7 @@ func TestRolloutPausesTheAutoscaler(t *testing.T) {
 
 	end()
 	for range 2 {
-		if err := f.lockSize(t.Context(), step); err != stepped {
+		if err := f.lockSize(patient, step); err != stepped {
 			t.Errorf("after the rollout: %v", err)
 		}
 	}

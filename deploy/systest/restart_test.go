@@ -233,7 +233,7 @@ func TestRollingUpgrade(t *testing.T) {
 func TestUpgradeUnderAutoscaling(t *testing.T) {
 	slow(t)
 	t.Parallel()
-	c := start(t, cluster.Config{Nodes: 5, Autoscale: cluster.Range{Min: 3, Max: 5}, ShrinkAfter: 5 * time.Second})
+	c := start(t, cluster.Config{Nodes: 5, Autoscale: cluster.Range{Min: 3, Max: 5}, ShrinkAfter: 5 * time.Second, GiveUpAfter: 10 * time.Second})
 	runs := func(name string) bool {
 		state, err := c.State(t.Context())
 		must(t, err)
