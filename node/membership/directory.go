@@ -17,6 +17,9 @@ const (
 	metaBootstrapping = "unborn"
 )
 
+// keptRetired is how many of the latest retired servers keep their Raft address, because a group may not have removed them yet.
+const keptRetired = 64
+
 // directory remembers the nodes' last known addresses. An instance that disappears from the registry stays
 // known, because it may still run while the registry is wrong or empty.
 type directory struct {
@@ -72,6 +75,10 @@ func (d *directory) keep(members *linkpb.Members) {
 		if d.members[name] == "" && !d.shown[name] {
 			delete(d.links, name)
 		}
+	}
+	retired := members.GetRetired()
+	for _, server := range retired[:max(0, len(retired)-keptRetired)] {
+		delete(d.rafts, raftgroup.ServerID(server))
 	}
 	d.addUnlistedLocked()
 }

@@ -20,6 +20,8 @@ const (
 	askWithin, readWithin = 3 * time.Second, 2500 * time.Millisecond
 	// sightingLasts is how long a peer's last beacon counts. A peer that cannot write sends none.
 	sightingLasts = 2*roundEvery + askWithin
+	// sightingKept is how long the last beacon of a silent peer is remembered. The peer may have left the cluster.
+	sightingKept = time.Hour
 	// maxQueries limits the peers' queries that wait for a read.
 	maxQueries = 256
 )
@@ -137,6 +139,7 @@ func (m *Monitor) cannotRead() *linkpb.Response {
 func (m *Monitor) sight(query service.Call[linkpb.Beacon], held int64, isBehind bool) *linkpb.BeaconReply {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	maps.DeleteFunc(m.sightings, func(_ string, s sighting) bool { return time.Since(s.at) > sightingKept })
 	s := m.sightings[query.From].next(query.Body, held, time.Now())
 	m.sightings[query.From] = s
 	if isBehind { // this stops a peer on the same database, so a copy must not pass for one that lags

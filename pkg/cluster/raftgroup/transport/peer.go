@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"teahouse/pkg/cluster/peer"
@@ -38,6 +39,7 @@ type Peer struct {
 	id         ServerID
 	roundTrips roundTrips
 	window     window
+	used       atomic.Bool // it was looked up, dialed or connected since Transport.forgetUnused last looked
 
 	mu      sync.Mutex
 	link    *link         // live connection or nil
@@ -186,6 +188,7 @@ func (p *Peer) Ready() (now bool, next <-chan struct{}) {
 func (p *Peer) dialLocked() {
 	done := make(chan struct{})
 	p.dialing = done
+	p.used.Store(true)
 	if !p.net.Go(func() { p.dial(done) }) {
 		p.dialing, p.retryAt, p.lastErr = nil, time.Now().Add(redialPause), errConnClosed
 		close(done)

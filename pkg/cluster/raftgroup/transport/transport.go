@@ -53,6 +53,7 @@ type Transport struct {
 	closed bool
 	peers  map[ServerID]*Peer
 	in     map[origin]*conn // the newest incoming connection of each origin
+	swept  time.Duration    // when forgetUnused last looked at peers, by the clock
 
 	counters struct{ appends, heartbeats, bytes, snapshots, silent atomic.Uint64 }
 }
@@ -124,6 +125,22 @@ func (n *Transport) Now() time.Duration { return n.clock.now() }
 func (n *Transport) Tick(passed, every time.Duration) {
 	n.clock.tick(passed, every)
 	n.closeSilent()
+	n.forgetUnused()
+}
+
+// forgetEvery is the shortest time for which an unused Peer is kept. It is far longer than any call holds a Peer without dialing.
+const forgetEvery = 10 * time.Minute
+
+// forgetUnused drops the clients of servers that have left, which would otherwise accumulate while nodes come and go.
+func (n *Transport) forgetUnused() {
+	now := n.Now()
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if now-n.swept < forgetEvery {
+		return
+	}
+	n.swept = now
+	maps.DeleteFunc(n.peers, func(_ ServerID, p *Peer) bool { return !p.used.Swap(false) })
 }
 
 // Go starts a goroutine that Close waits for. It returns false after Close.
@@ -173,6 +190,7 @@ func (n *Transport) Peer(id ServerID) *Peer {
 		p = &Peer{net: n, id: id, up: make(chan struct{})}
 		n.peers[id] = p
 	}
+	p.used.Store(true)
 	return p
 }
 
@@ -197,6 +215,9 @@ func (n *Transport) closeSilent() {
 	n.mu.Unlock()
 	for _, p := range peers {
 		bulk, control := p.links()
+		if bulk != nil {
+			p.used.Store(true)
+		}
 		for _, l := range []*link{bulk, control} {
 			if l != nil && l.silence() > p.stretched(4*n.timeout) {
 				n.counters.silent.Add(1)

@@ -318,3 +318,26 @@ func TestSurveyWithoutALeaderHasNoTerm(t *testing.T) {
 		}
 	})
 }
+
+// Only the servers that are connected, looked up or dialed keep their clients.
+func TestDepartedServersAreForgotten(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := simnet.New(1)
+		a := serve(t, n, "a-0f", versions.Raft())
+		serve(t, n, "linked-0f", versions.Raft())
+		for _, id := range []ServerID{"left-1", "left-2", "linked-0f"} {
+			a.Peer(id).Kick()
+		}
+		time.Sleep(2 * dialTimeout)
+		linked, asked, awaited := a.Peer("linked-0f"), a.Peer("asked"), a.Peer("awaited")
+		for range 4 {
+			a.Peer("asked")
+			awaited.Kick()
+			a.swept -= forgetEvery // as if that time had passed
+			a.runs(2 * dialTimeout)
+		}
+		if len(a.peers) != 3 || a.peers["linked-0f"] != linked || a.peers["asked"] != asked || a.peers["awaited"] != awaited {
+			t.Errorf("the clients are %v", a.peers)
+		}
+	})
+}
