@@ -18,7 +18,7 @@ var wallClock = regexp.MustCompile(`\.Unix(Nano|Micro|Milli)?\(\)`)
 // processes.
 var calendars = []string{
 	"node/services/traffic/lostfile.go", "node/services/traffic/rebalance.go", "node/services/traffic/traffic.go", "pkg/store/gormstore/inventory.go", "pkg/admin/health/monitor.go",
-	"node/coordinator/witness.go", "node/storage/dbmonitor/monitor.go", "node/storage/dbmonitor/record.go", "pkg/store/gormstore/evidence.go", "node/runtime/workwatch/peers.go", "node/services/matches/matches.go", "node/membership/survey.go",
+	"node/coordinator/witness.go", "node/storage/dbmonitor/monitor.go", "node/storage/dbmonitor/record.go", "pkg/store/gormstore/evidence.go", "node/runtime/workwatch/peers.go", "node/services/matches/matches.go", "node/membership/report.go",
 	"node/storage/revocation/keeper.go", "node/storage/revocation/stored.go", "pkg/store/gormstore/guest.go",
 	"node/services/backend/admin.go", "node/services/webhook/endpoint.go", "pkg/store/gormstore/webhook.go", "pkg/admin/operator/backend.go",
 	"node/services/chat/moderation.go", "node/services/admin/bans.go", "node/services/idp/claims.go", "node/services/login/revoke.go", "node/services/login/sanctions.go", "pkg/store/gormstore/ban.go",
@@ -30,7 +30,7 @@ var calendars = []string{
 	"pkg/store/gormstore/lasting.go", "pkg/store/gormstore/lastingtakedown.go", "pkg/store/gormstore/matchtalk.go", "pkg/store/gormstore/takedown.go", "pkg/wire/chat/circle.go",
 	"gateway/front/certs/certs.go", "gateway/dashboard/board.go", "gateway/dashboard/story.go", "gateway/session/family.go", "gateway/session/maintenance.go", "gateway/session/session.go",
 	"node/services/archive/links.go", "node/storage/buckets/content.go", "node/services/chat/chat.go", "node/coordinator/matches.go", "node/coordinator/members.go", "node/services/daily/daily.go", "node/coordinator/operate.go", "node/services/admin/audit.go", "node/services/admin/data.go", "node/host/connect.go",
-	"node/membership/serve.go", "node/services/people/news.go", "node/services/people/people.go", "node/services/rank/periods.go", "node/services/rank/rank.go", "node/shard/talk.go", "node/shard/spectatorchat.go", "node/coordinator/roomtalk.go",
+	"node/membership/hosting/groups.go", "node/services/people/news.go", "node/services/people/people.go", "node/services/rank/periods.go", "node/services/rank/rank.go", "node/shard/talk.go", "node/shard/spectatorchat.go", "node/coordinator/roomtalk.go",
 	"node/services/login/bots.go", "node/services/login/login.go", "node/services/login/settings.go", "pkg/client/conn.go", "pkg/store/gormstore/account.go", "pkg/store/gormstore/birth.go", "pkg/store/gormstore/buckets.go", "pkg/store/gormstore/objects.go", "pkg/store/gormstore/audit.go", "pkg/store/gormstore/expire.go", "pkg/store/gormstore/link.go", "pkg/store/gormstore/packs.go", "pkg/store/gormstore/people.go", "pkg/store/gormstore/points.go", "pkg/store/gormstore/report.go", "pkg/store/gormstore/settle.go", "pkg/store/gormstore/standing.go", "pkg/store/gormstore/talk.go", "pkg/store/gormstore/upload.go", "node/storage/objects/answer.go",
 	"pkg/admin/cli/chat.go", "pkg/process/metrics/metrics.go", "pkg/admin/operator/links.go", "pkg/cluster/peer/credentials.go", "pkg/cluster/raftgroup/internal/hashicorp/time.go", "pkg/store/redisstore/boards.go", "pkg/store/redisstore/inspect.go", "registry/registrytest/suite.go", "registry/signed/entry.go",
 }

@@ -13,7 +13,7 @@ import (
 	"teahouse/bench/load/swarm"
 	"teahouse/deploy/cluster"
 	"teahouse/node/host"
-	"teahouse/node/membership"
+	"teahouse/node/membership/bootstrap"
 	"teahouse/pkg/client"
 	"teahouse/pkg/cluster/token"
 	"teahouse/pkg/cluster/versions"
@@ -52,7 +52,7 @@ func TestUpgrade(t *testing.T) {
 				if s.Server != server.ID || s.Cluster != birth.Cluster {
 					t.Errorf("%s of cluster %s is now %s of cluster %s", server.ID, birth.Cluster, s.Server, s.Cluster)
 				}
-				if s.Level != max(membership.BirthLevel(birth), versions.BaseLevel) {
+				if s.Level != max(bootstrap.Level(birth), versions.BaseLevel) {
 					t.Errorf("%s runs at level %d", server.ID, s.Level)
 				}
 				if bad := slices.IndexFunc(s.Replicas, func(g host.GroupStatus) bool { return g.Halted != "" || g.Voided+g.Conflicts > 0 }); bad >= 0 {
@@ -106,7 +106,7 @@ func TestUpgrade(t *testing.T) {
 		f.continuesExtras(t, l.Client, signer.For(birth.Cluster), birth.Cluster, store)
 		same()
 
-		if membership.BirthLevel(birth) == versions.FirstLevel {
+		if bootstrap.Level(birth) == versions.FirstLevel {
 			l.hasChoices(ctx, t)
 		}
 		if err := l.Stop(t.Context()); err != nil {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"teahouse/node/membership"
+	"teahouse/node/membership/bootstrap"
 	"teahouse/pkg/base/setting"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/cluster/versions"
@@ -55,7 +55,7 @@ func (c Commit) interval() time.Duration {
 
 // shards returns the number of shards per node. The default depends on the cluster's creation, so an upgrade retires no shard.
 func (c Commit) shards(birth store.Birth) int {
-	level := membership.BirthLevel(birth)
+	level := bootstrap.Level(birth)
 	switch {
 	case c.ShardsPerNode != 0:
 		return c.ShardsPerNode

@@ -14,7 +14,7 @@ import (
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/outbox"
 	"teahouse/node/coordinator/state"
-	"teahouse/node/membership"
+	"teahouse/node/membership/bootstrap"
 	"teahouse/node/membership/roster"
 	"teahouse/node/runtime/home"
 	"teahouse/node/runtime/ingress"
@@ -215,7 +215,7 @@ func (n *node) connect(cfg link.Config) (err error) {
 		Coordinator: n.coord, Leads: n.member.ServesCoordinator, Logger: n.log, Carry: n.carryoverRestorer().Restore,
 	})
 	n.roster, err = roster.Open(roster.Config{
-		Node: n.name, Server: string(n.server), File: filepath.Join(n.cfg.Data, viewFile), Level: membership.BirthLevel(n.birth), Levels: n.cfg.levels(), Replica: n.coord, Logger: n.log,
+		Node: n.name, Server: string(n.server), File: filepath.Join(n.cfg.Data, viewFile), Level: bootstrap.Level(n.birth), Levels: n.cfg.levels(), Replica: n.coord, Logger: n.log,
 		Call: func(ctx context.Context, method string, ask, answer proto.Message) error {
 			return n.member.Call(ctx, game.Coordinator, method, 0, ask, answer)
 		},

@@ -15,6 +15,7 @@ import (
 	"teahouse/node/load"
 	"teahouse/node/load/measure"
 	"teahouse/node/membership"
+	"teahouse/node/membership/admission"
 	"teahouse/node/membership/roster"
 	"teahouse/node/relay"
 	"teahouse/node/runtime/duty"
@@ -158,7 +159,7 @@ type node struct {
 }
 
 // ErrRemoved is the error of Run for a node that was removed from the cluster before it started, and does not rejoin by itself.
-var ErrRemoved = membership.ErrRemoved
+var ErrRemoved = admission.ErrRemoved
 
 // Run runs a node. When ctx ends, the node waits up to Config.StopWait until the cluster can spare it. It then transfers its leaderships
 // and shuts down, within five seconds. When Run returns, everything is closed; the error says why the node could not continue.
@@ -178,11 +179,11 @@ func Run(ctx context.Context, cfg Config) error {
 		if errors.Is(err, errSettingsChanged) {
 			continue
 		}
-		if errors.Is(err, membership.ErrLetGo) {
+		if errors.Is(err, admission.ErrLetGo) {
 			cfg.Logger.Warn("the node is stopping", "reason", err)
 			return nil
 		}
-		if !membership.RestartsEmpty(err) {
+		if !admission.RestartsEmpty(err) {
 			return err
 		}
 		if ctx.Err() != nil {

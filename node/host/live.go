@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"teahouse/node/membership"
+	"teahouse/node/membership/hosting"
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
@@ -36,7 +36,7 @@ func (n *node) lively(tables int) *linkpb.LiveReply {
 	live := func(group *raftgroup.Group) *linkpb.LiveGroup {
 		st := group.Status()
 		return &linkpb.LiveGroup{
-			Group: uint32(st.ID), Term: st.Term, Applied: st.Applied, Last: st.LastIndex, Serves: st.Leading && n.member.Serves(group), Votes: membership.Votes(st, n.server), Halted: st.Halted != "",
+			Group: uint32(st.ID), Term: st.Term, Applied: st.Applied, Last: st.LastIndex, Serves: st.Leading && n.member.Serves(group), Votes: hosting.Votes(st, n.server), Halted: st.Halted != "",
 		}
 	}
 	if group, ok := n.raft.Group(raftgroup.Coordinator); ok {

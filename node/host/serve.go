@@ -20,10 +20,12 @@ func (n *node) serve(ctx context.Context, reg registry.Registry, self registry.I
 		Raft: n.raft, Ingress: n.in, Peers: n.peers, Coordinator: n.coord, Roster: n.roster, Transport: n.transport, Port: n.port,
 		Work: n.pool, Lookups: n.lookup, Handlers: n.services.Handlers, Void: n.voidLost, CopiesObjects: n.copiesObjects,
 		Restorer: n.restorer, Fence: n.store.Matches.FenceTable, Describe: n.describe, CompareWork: n.compareWork, SecureObjects: n.secureObjects,
-		Load: n.load,
+		Load: n.load, Versions: n.versions, NewShard: n.newShard, KeepsObjects: n.keepsObjects, Waits: n.page.waits, Stores: n.stores,
+		Traffic: n.traffic.Summary, Usage: n.meter.Report,
 	})
 	tasks := membership.Tasks{
 		Services: []func(context.Context) error{n.page.watch, n.adviseOnStart}, Started: n.page.started, AsMember: n.servePassage,
+		OnMembers: n.onMembers,
 		Ready: func() {
 			n.catalog.AdviseAuthor(n.ownGames(), n.queues, n.cfg.Scripts.Notice)
 			n.cfg.Ready(map[string]string{"link": self.LinkAddr, "status": n.page.Addr()})
@@ -41,7 +43,7 @@ func (n *node) serve(ctx context.Context, reg registry.Registry, self registry.I
 	stopping.Go(func() {
 		select {
 		case <-ctx.Done():
-			n.member.AwaitSpared(serving, n.cfg.StopWait)
+			n.member.AwaitSafeStop(serving, n.cfg.StopWait)
 		case <-serving.Done():
 		}
 		leave()

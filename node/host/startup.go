@@ -11,13 +11,13 @@ import (
 	"teahouse/node/host/address"
 	"teahouse/node/host/diskspace"
 	"teahouse/node/membership"
+	"teahouse/node/membership/bootstrap"
 	"teahouse/node/relay"
 	"teahouse/node/runtime/workers"
 	"teahouse/node/settings"
 	"teahouse/node/storage/dbmonitor"
 	"teahouse/node/storage/objects"
 	"teahouse/pkg/cluster/link"
-	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/cluster/raftgroup/raftstore"
@@ -111,9 +111,7 @@ func (s *startup) newMembership(context.Context) error {
 	n.meter, n.signals = n.newMeter(), relay.NewNode(cfg.KeptSignals)
 	n.member = membership.New(membership.Config{
 		Name: n.name, Server: n.server, Zone: cfg.Zone, Data: cfg.Data, Disk: n.disk, Expect: cfg.Expect, GiveUpAfter: cfg.GiveUpAfter,
-		Levels: cfg.levels(), Versions: n.versions, NewShard: n.newShard, OnMembers: n.onMembers, KeepsObjects: n.keepsObjects,
-		Waits: n.page.waits, Stores: n.stores, Traffic: func() *linkpb.Traffic { return n.traffic.Summary() }, Logger: n.log,
-		Usage: n.meter.Report,
+		Levels: cfg.levels(), Logger: n.log,
 	})
 	return nil
 }
@@ -293,7 +291,7 @@ func (s *startup) openRaft(context.Context) error {
 	}
 	s.raft = host
 	s.onClose(host.Close)
-	host.SetLevel(membership.BirthLevel(s.birth)) // the first log entries must be marked with the cluster level too
+	host.SetLevel(bootstrap.Level(s.birth)) // the first log entries must be marked with the cluster level too
 	return nil
 }
 

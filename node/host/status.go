@@ -8,6 +8,7 @@ import (
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/membership"
+	"teahouse/node/membership/hosting"
 	"teahouse/node/relay"
 	"teahouse/node/services/archive"
 	"teahouse/node/services/backend"
@@ -325,8 +326,8 @@ func (n *node) groupStatus(group *raftgroup.Group, preferred bool) GroupStatus {
 	st := group.Status()
 	since := n.member.ServingSince(game.GroupID(st.ID))
 	return GroupStatus{
-		Halted: st.Halted, CatchingUp: !membership.CaughtUp(st),
-		Group: uint32(st.ID), Members: len(st.Members), Voting: membership.Votes(st, n.server), Term: st.Term, Leader: string(st.Leader),
+		Halted: st.Halted, CatchingUp: !hosting.CaughtUp(st),
+		Group: uint32(st.ID), Members: len(st.Members), Voting: hosting.Votes(st, n.server), Term: st.Term, Leader: string(st.Leader),
 		Leading: st.Leading, Serving: st.Leading && since != 0, Preferred: preferred,
 		Applied: st.Applied, Last: st.LastIndex, ServingSince: since,
 		RoundTripMS: st.RoundTrip.Milliseconds(), TimeoutMS: st.Timeout.Milliseconds(), Steady: group.Steady(),

@@ -20,6 +20,8 @@ import (
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
 	"teahouse/node/load"
+	"teahouse/node/membership/bootstrap"
+	"teahouse/node/membership/internal/membertest"
 	"teahouse/node/membership/roster"
 	"teahouse/node/runtime/ingress"
 	"teahouse/node/runtime/leader"
@@ -49,7 +51,7 @@ import (
 type cluster struct {
 	*testing.T
 	net      *simnet.Net
-	births   births
+	births   membertest.Births
 	registry listing
 	level    uint32 // cluster level at bootstrap
 	founders int
@@ -65,6 +67,7 @@ type machine struct {
 
 	database  atomic.Pointer[linkpb.DatabasePath]
 	gamesDown atomic.Value // []string
+	started   atomic.Bool  // a process has begun to serve
 
 	*Node
 	process  *simnet.Process
@@ -115,15 +118,8 @@ func (c *cluster) start(name string) {
 	m := c.machine(name)
 	disk := must(raftstore.Open(m.dir, raftstore.Config{Cluster: "test", Sync: true, FS: m.logs}))
 	m.Node = New(Config{
-		Usage: func() *linkpb.Usage { return nil },
-		Name:  name, Server: raftgroup.ServerID(name + "-" + disk.ID()), Zone: m.zone, Data: m.dir, Disk: disk, Expect: c.founders, GiveUpAfter: evictAfter,
-		Levels: versions.Levels(), NewShard: m.newShard, Logger: discard,
-		Versions: func() *linkpb.Versions {
-			return &linkpb.Versions{MinLevel: versions.Levels().Min, MaxLevel: versions.Levels().Max, Games: m.games}
-		},
-		OnMembers: func(*linkpb.Members) {}, Waits: func(string) {}, Stores: func() *linkpb.Stores { return nil },
-		Traffic:      func() *linkpb.Traffic { return nil },
-		KeepsObjects: func(context.Context, string) bool { return false },
+		Name: name, Server: raftgroup.ServerID(name + "-" + disk.ID()), Zone: m.zone, Data: m.dir, Disk: disk, Expect: c.founders,
+		GiveUpAfter: evictAfter, Levels: versions.Levels(), Logger: discard,
 	})
 	var ctx context.Context
 	ctx, m.cancel = context.WithCancel(c.Context())
@@ -139,25 +135,30 @@ func (c *cluster) start(name string) {
 // run wires a member as node/host does.
 func (c *cluster) run(ctx context.Context, m *machine) error {
 	n, process := m.Node, m.process
-	self := registry.Instance{Name: n.name, Role: registry.RoleNode, LinkAddr: process.Addr(7000), Server: string(n.server), Boot: n.disk.Boots(), Meta: n.Meta()}
-	self.Meta[metaLevel] = fmt.Sprint(c.level)
+	self := registry.Instance{Name: n.cfg.Name, Role: registry.RoleNode, LinkAddr: process.Addr(7000), Server: string(n.cfg.Server), Boot: n.cfg.Disk.Boots(), Meta: bootstrap.Meta(m.zone, c.level)}
 	birth, err := n.AwaitBirthRecord(ctx, &c.births, &c.registry, self, "test")
 	contacts := new(link.Contacts)
 	if err := errors.Join(err, n.OpenBoots(contacts)); err != nil {
-		return errors.Join(err, n.disk.Close())
+		return errors.Join(err, n.cfg.Disk.Close())
 	}
-	var p Parts
+	p := Parts{
+		NewShard: m.newShard, Waits: func(string) {}, KeepsObjects: func(context.Context, string) bool { return false },
+		Usage: func() *linkpb.Usage { return nil }, Stores: func() *linkpb.Stores { return nil }, Traffic: func() *linkpb.Traffic { return nil },
+		Versions: func() *linkpb.Versions {
+			return &linkpb.Versions{MinLevel: versions.Levels().Min, MaxLevel: versions.Levels().Max, Games: m.games}
+		},
+	}
 	p.Transport = must(peer.New(peer.Config{
-		Claim: peer.Identity{Cluster: "test", Role: peer.RoleNode, Name: n.name}, Server: self.Server, Boot: self.Boot,
+		Claim: peer.Identity{Cluster: "test", Role: peer.RoleNode, Name: n.cfg.Name}, Server: self.Server, Boot: self.Boot,
 		Admit: n.AdmitPeer, Outdated: n.IsOutdated, Connect: process.Dial,
 	}))
 	p.Port = p.Transport.Port(must(process.Listen(self.LinkAddr)))
 	links := link.Config{Transport: p.Transport, Contacts: contacts}
 	p.Peers = must(remote.New(remote.Config{Link: links, Local: n.Local, Members: n.OnMembers}))
 	defer p.Peers.Close()
-	p.Raft = must(raftgroup.Open(raftgroup.Config{Disk: n.disk, Peers: transport.Addressed{Transport: p.Transport, Port: p.Port, Resolve: n.Resolve}}))
+	p.Raft = must(raftgroup.Open(raftgroup.Config{Disk: n.cfg.Disk, Peers: transport.Addressed{Transport: p.Transport, Port: p.Port, Resolve: n.Resolve}}))
 	defer p.Raft.Close()
-	p.Raft.SetLevel(BirthLevel(birth))
+	p.Raft.SetLevel(bootstrap.Level(birth))
 	pools := must(workers.New(nil, discard))
 	defer pools.Close()
 	p.Work, p.Lookups, p.Handlers, p.CopiesObjects = pools["tables"], pools["lookups"], n.Methods(), func(uint64) bool { return false }
@@ -167,7 +168,7 @@ func (c *cluster) run(ctx context.Context, m *machine) error {
 	}
 	p.Ingress = must(ingress.New(ingress.Config{Link: links, Methods: wire.NewMethods(), Services: services}))
 	p.Coordinator = must(coordinator.New(coordinator.Config{
-		Node: n.name, LedShards: 1, Birth: n.FirstMembers, OnView: n.OnView, Signer: new(token.Signer),
+		Node: n.cfg.Name, LedShards: 1, Birth: n.FirstMembers, OnView: n.OnView, Signer: new(token.Signer),
 		Queues: []state.Queue{{Name: "standard", Modes: []state.Mode{{Name: "tiny", Game: "tiny"}}}},
 		Propose: func(data []byte) leader.Future {
 			group, runs := p.Raft.Group(raftgroup.Coordinator)
@@ -182,7 +183,7 @@ func (c *cluster) run(ctx context.Context, m *machine) error {
 	}))
 	p.Restorer = restore.New(restore.Config{Coordinator: p.Coordinator, Leads: n.ServesCoordinator})
 	p.Roster = must(roster.Open(roster.Config{
-		Node: n.name, Server: self.Server, File: filepath.Join(n.cfg.Data, "view"), Level: BirthLevel(birth), Levels: versions.Levels(),
+		Node: n.cfg.Name, Server: self.Server, File: filepath.Join(n.cfg.Data, "view"), Level: bootstrap.Level(birth), Levels: versions.Levels(),
 		Replica: p.Coordinator, Logger: discard,
 		Call: func(ctx context.Context, method string, ask, answer proto.Message) error {
 			return n.Call(ctx, game.Coordinator, method, 0, ask, answer)
@@ -198,8 +199,9 @@ func (c *cluster) run(ctx context.Context, m *machine) error {
 	defer m.stopping.Wait() // as in node/host, a stop ends before the disk is closed
 	defer m.cancel()
 	return n.Serve(ctx, &c.registry, self, Tasks{
-		Services: []func(context.Context) error{p.Coordinator.Run}, Started: func() {}, Ready: func() {},
-		AsMember: func(context.Context) error { return nil },
+		Services: []func(context.Context) error{p.Coordinator.Run}, Started: func() { m.started.Store(true) }, Ready: func() {},
+		OnMembers: func(*linkpb.Members) {},
+		AsMember:  func(context.Context) error { return nil },
 	})
 }
 
@@ -221,7 +223,7 @@ func (m *machine) newShard(id game.GroupID) (*shard.Shard, error) {
 		games[g.Name] = must(guard.Wrap(tabletest.Game{}))
 	}
 	return shard.New(shard.Config{
-		Group: id, Cluster: "test", Node: n.name, Games: games, Pool: n.pool, Level: n.raft.Level,
+		Group: id, Cluster: "test", Node: n.cfg.Name, Games: games, Pool: n.operations.pool, Level: n.raft.Level,
 		Results: struct{ store.Results }{}, Reports: struct{ store.Reports }{},
 		Ended:    func(context.Context, *linkpb.TableEnded) error { return nil },
 		Push:     func(string, *linkpb.Push) {},

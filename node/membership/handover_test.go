@@ -5,7 +5,6 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"teahouse/node/coordinator/placement"
@@ -17,28 +16,6 @@ import (
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
-
-func TestLeaderThatKeepsLosingStaysAwayUntilItIsSteady(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		var all tenures
-		observe := func(leading, steady bool, checks int) bool {
-			for range checks {
-				time.Sleep(time.Second)
-				all.observe(1, leading, steady)
-			}
-			return all.keepsLosing()
-		}
-		for loss := 1; loss <= 3; loss++ {
-			observe(true, true, 1)
-			if suspect := observe(false, false, 5); suspect != (loss == 3) {
-				t.Errorf("after %d losses: suspect = %v", loss, suspect)
-			}
-		}
-		if !observe(false, false, 60) || !observe(false, true, 19) || observe(false, true, 1) {
-			t.Error("it should be suspect until it has been steady for 20 s")
-		}
-	})
-}
 
 func TestOperatorsSeeAnImpairedNode(t *testing.T) {
 	key := func(key string, wrong bool) []*linkpb.GatewayLoad {
@@ -71,8 +48,8 @@ func TestNodeOnProbationFindsABetterLeader(t *testing.T) {
 	withCluster(t, 3, newestLevel, func(c *cluster) {
 		n, shard := c.machines["node-1"], c.ledBy("node-1")[0]
 		time.Sleep(2*time.Second + 37*time.Millisecond) // past any cooldown, and between two surveys, which replace the records
-		n.health.records.set([]placement.Record{{Name: "node-1", Probation: "flapping"}})
-		n.reviewLeaderships(c.Context())
+		n.health.records.Set([]placement.Record{{Name: "node-1", Probation: "flapping"}})
+		n.leaderships.Review(c.Context())
 		if c.leader(shard) == n || n.LeadershipTransfers()["probation"] == 0 {
 			c.Errorf("transfers: %v", n.LeadershipTransfers())
 		}
@@ -86,7 +63,7 @@ func TestLeaderWithoutTheDatabaseYieldsAndIsRefused(t *testing.T) {
 		n.database.Store(&linkpb.DatabasePath{Impaired: true, FailingMs: 5000})
 		c.await("the node that has written leads", func() bool { return c.leader(shard) == c.machines["node-2"] })
 		time.Sleep(time.Second)
-		c.wantError(n.Call(c.Context(), shard, link.MethodYield, 0, n.describe(shard), new(linkpb.YieldReply)), "not permitted for node-1")
+		c.wantError(n.Call(c.Context(), shard, link.MethodYield, 0, n.leaderships.Describe(shard), new(linkpb.YieldReply)), "not permitted for node-1")
 	})
 }
 
@@ -118,8 +95,8 @@ func TestLeaderWithoutWorkersYieldsUntilTheyStart(t *testing.T) {
 func TestNodeReportsItsWrongClock(t *testing.T) {
 	withCluster(t, 1, newestLevel, func(c *cluster) {
 		n := c.machines["node-1"]
-		n.clocks.note("node-2", time.Now().Add(-10*time.Minute).UnixMilli(), time.Now())
-		n.clocks.note("node-3", time.Now().Add(-10*time.Minute).UnixMilli(), time.Now())
+		n.clocks.Note("node-2", time.Now().Add(-10*time.Minute).UnixMilli(), time.Now())
+		n.clocks.Note("node-3", time.Now().Add(-10*time.Minute).UnixMilli(), time.Now())
 		var conditions problem.Conditions
 		n.Observe(&conditions)
 		if !conditions.Has(problem.ClockSkew) {
@@ -138,7 +115,7 @@ func TestNodeThatLacksATablesGameDoesNotReclaimItsShard(t *testing.T) {
 		c.machines["node-1"].games = []*linkpb.GameVersion{{Name: "other", Newest: 1}}
 		c.start("node-1")
 		time.Sleep(8 * time.Second)
-		if !c.machines["node-1"].shard(shard).LacksScript() {
+		if !c.machines["node-1"].Shard(shard).LacksScript() {
 			c.Fatal("node-1 can play the table")
 		}
 		defer c.gateway("gateway", newestLevel, "node-1").Close()
@@ -146,41 +123,6 @@ func TestNodeThatLacksATablesGameDoesNotReclaimItsShard(t *testing.T) {
 		c.wantError(c.machines["node-1"].Call(c.Context(), shard, link.MethodYield, 0, asInRelease8, new(linkpb.YieldReply)), "not permitted")
 		if successor.ServingSince(shard) != since {
 			c.Error("the leadership has moved")
-		}
-	})
-}
-
-func TestContactIsNotSteadyWhileItsLinkKeepsBreaking(t *testing.T) {
-	var c contact
-	var got []bool
-	for _, step := range [][2]string{{"a", "b"}, {"a", "a"}, {"a", "a"}, {"a", "a"}, {"a", "b"}, {"b", "b"}} {
-		c.surveyedBy(step[0])
-		c.linkBroke(step[1])
-		got = append(got, c.fault().IsZero())
-	}
-	if want := []bool{true, true, true, false, false, true}; !slices.Equal(got, want) {
-		t.Errorf("%v, want %v", got, want)
-	}
-}
-
-func TestOneTransferAtATimeWithACooldown(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		var h handovers
-		if !h.begin(1, leadership.Gateway) || h.begin(1, leadership.Shutdown) || !h.begin(2, leadership.Gateway) {
-			t.Fatal("each group should allow one transfer")
-		}
-		var pauses []float64
-		for _, moved := range []bool{false, false, true} {
-			h.end(1, leadership.Gateway, moved)
-			ended := time.Now()
-			for !h.begin(1, leadership.Gateway) {
-				time.Sleep(time.Second)
-			}
-			pauses = append(pauses, time.Since(ended).Seconds())
-		}
-		h.end(1, leadership.Gateway, false)
-		if !slices.Equal(pauses, []float64{2, 4, 1}) || !h.begin(1, leadership.Shutdown) || h.counts[leadership.Gateway] != 1 {
-			t.Errorf("pauses of %v s; counts %v", pauses, h.counts)
 		}
 	})
 }
@@ -199,7 +141,7 @@ func TestPausedMatchDoesNotTieItsShardToAFailedNode(t *testing.T) {
 			c.start(name)
 		}
 		n := c.machines["node-1"]
-		c.await("the preferred leader has the paused match", func() bool { return c.leader(shard) == n && n.shard(shard).Status().Paused == 1 })
+		c.await("the preferred leader has the paused match", func() bool { return c.leader(shard) == n && n.Shard(shard).Status().Paused == 1 })
 		n.database.Store(&linkpb.DatabasePath{Impaired: true, FailingMs: 5000})
 		time.Sleep(15 * time.Second)
 		if leader := c.leader(shard); leader == nil || leader == n {
@@ -228,9 +170,9 @@ func TestLinkThatHasJustReturnedSpeaksOnlyForALeader(t *testing.T) {
 		time.Sleep(time.Second)
 		defer c.link(lossy, newestLevel, "node-1").Close()
 		led, followed := c.ledBy("node-1")[0], c.ledBy("node-2")[0]
-		got := []int{len(n.describe(led).Gateways), len(n.describe(followed).Gateways)}
-		time.Sleep(holdsAfter)
-		if got = append(got, len(n.describe(followed).Gateways)); !slices.Equal(got, []int{2, 1, 2}) {
+		got := []int{len(n.leaderships.Describe(led).Gateways), len(n.leaderships.Describe(followed).Gateways)}
+		time.Sleep(2 * time.Second)
+		if got = append(got, len(n.leaderships.Describe(followed).Gateways)); !slices.Equal(got, []int{2, 1, 2}) {
 			c.Errorf("gateways as a leader, as a follower, and later: %v", got)
 		}
 	})

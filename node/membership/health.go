@@ -9,6 +9,8 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/placement"
+	"teahouse/node/membership/hosting"
+	"teahouse/node/membership/probation"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/game"
@@ -29,7 +31,7 @@ const (
 
 // health is what this node has observed while it leads the coordinator, and what the planner does about it.
 type health struct {
-	records records // kept when the leadership ends
+	records probation.Records // kept when the leadership ends
 
 	mu sync.Mutex
 	observed
@@ -115,12 +117,12 @@ func (h *health) lookAtMembers(c *placement.Cluster, st raftgroup.Status, member
 		matched, answers := st.Matched[id]
 		seen = append(seen, placement.Sight{
 			Name: m.Name, Draining: m.Draining, Stopped: m.Stopped, Report: report, Gone: !answers && !shown(m.Name),
-			Answers: report != nil && (id == st.Leader || answers && matched+maxLag >= st.LastIndex),
+			Answers: report != nil && (id == st.Leader || answers && matched+hosting.MaxLag >= st.LastIndex),
 		})
 	}
-	h.seen.Inherited = h.records.all()
+	h.seen.Inherited = h.records.All()
 	h.seen.Look(now, seen)
-	h.records.set(h.seen.Records())
+	h.records.Set(h.seen.Records())
 	h.seen.Assess(c, after)
 	h.starting, knows = nil, h.seen.Knows(now)
 	for _, m := range c.Members {
@@ -186,7 +188,7 @@ func (h *health) ailing(c placement.Cluster) (halted, behind []string) {
 }
 
 // troubled returns the members with a slow disk, and why members are on probation.
-func (h *health) troubled() (slow []string, probation map[string]string) {
+func (h *health) troubled() (slow []string, causes map[string]string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for name, r := range h.reports {
@@ -195,18 +197,18 @@ func (h *health) troubled() (slow []string, probation map[string]string) {
 		}
 	}
 	slices.Sort(slow)
-	probation = make(map[string]string)
-	for _, r := range h.records.all() {
+	causes = make(map[string]string)
+	for _, r := range h.records.All() {
 		if r.Probation != "" && r.Outage < deadAfter {
-			probation[r.Name] = string(r.Probation)
+			causes[r.Name] = string(r.Probation)
 		}
 	}
-	return slow, probation
+	return slow, causes
 }
 
 // groups says which groups of c lack a replica that is in sync. It returns none before the first survey. The replicas of the
-// spared members count as in sync for replacedWithin.
-func (h *health) groups(c placement.Cluster, spared ...string) (groups []GroupHealth) {
+// stopped members count as in sync for replacedWithin.
+func (h *health) groups(c placement.Cluster, stopped ...string) (groups []GroupHealth) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.reports == nil {
@@ -218,7 +220,7 @@ func (h *health) groups(c placement.Cluster, spared ...string) (groups []GroupHe
 	}
 	for _, s := range append([]placement.Shard{{Replicas: c.Voters}}, c.Shards...) {
 		lags := func(name string) bool {
-			excused := slices.Contains(spared, name) && h.seen.Away(name) < replacedWithin
+			excused := slices.Contains(stopped, name) && h.seen.Away(name) < replacedWithin
 			return !excused && h.reports[name].Problem(name, s.ID) != ""
 		}
 		short := len(s.Replicas) < min(c.Replicas, stay)
@@ -287,4 +289,11 @@ func (h *health) says(number uint64) string {
 		return cmp.Or(h.next, "the next step is being planned")
 	}
 	return h.next
+}
+
+func truth(b bool) int {
+	if b {
+		return 1
+	}
+	return 0
 }

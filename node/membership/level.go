@@ -8,6 +8,7 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
+	"teahouse/node/membership/admission"
 	"teahouse/node/runtime/service"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
@@ -17,27 +18,27 @@ import (
 
 // level reports the cluster's level, or raises it. Before a raise it checks that every member with a replica is responding, which the
 // state machine cannot know. An unresponsive member could return with an older binary than it has reported.
-func (n *Node) level(c service.Call[linkpb.Level]) {
+func (o *operations) level(c service.Call[linkpb.Level]) {
 	m, reply := c.Body, c.Reply
 	refuse := func(code wirepb.Code, format string, args ...any) {
 		reply(&linkpb.Response{Code: code, Detail: fmt.Sprintf(format, args...)})
 	}
-	group, ok := n.raft.Group(raftgroup.Coordinator)
-	if !ok || !n.ServesCoordinator() {
+	group, ok := o.raft.Group(raftgroup.Coordinator)
+	if !ok || !o.groups.ServesCoordinator() {
 		refuse(wirepb.Code_NOT_LEADER, "")
 		return
 	}
-	list := n.coord.View().Members
-	silent, unheard := unanswered(n.answering(group), list)
+	list := o.coord.View().Members
+	silent, unheard := unanswered(o.attendance.Status(group), list)
 	if m.Raise == 0 {
-		n.answerLevel(list, silent, reply)
+		o.answerLevel(list, silent, reply)
 		return
 	}
 	if m.Raise <= state.Level(list) {
 		refuse(wirepb.Code_BAD_REQUEST, "the cluster runs at level %d; the level cannot be lowered", state.Level(list))
 		return
 	}
-	gateways := n.contacts.GatewayLevels()
+	gateways := o.contacts.GatewayLevels()
 	isNode := func(name string) bool {
 		return slices.ContainsFunc(list.GetMembers(), func(m *linkpb.Member) bool { return m.Name == name })
 	}
@@ -48,7 +49,7 @@ func (n *Node) level(c service.Call[linkpb.Level]) {
 		}
 	}
 	for _, name := range silent {
-		if !hostsReplica(n.coord.View(), name) && !slices.Contains(m.Without, name) {
+		if !hostsReplica(o.coord.View(), name) && !slices.Contains(m.Without, name) {
 			m.Without = append(m.Without, name)
 		}
 	}
@@ -65,9 +66,9 @@ func (n *Node) level(c service.Call[linkpb.Level]) {
 			blocks = append(blocks, name+" is unreachable")
 		}
 	}
-	noNodeCan := len(state.Unable(list, m.Raise, nil)) == len(list.GetMembers()) && !n.cfg.Levels.Holds(m.Raise)
+	noNodeCan := len(state.Unable(list, m.Raise, nil)) == len(list.GetMembers()) && !o.levels.Holds(m.Raise)
 	if noNodeCan {
-		blocks = slices.Insert(blocks, 0, fmt.Sprintf("%d is the highest level of this release", n.cfg.Levels.Max))
+		blocks = slices.Insert(blocks, 0, fmt.Sprintf("%d is the highest level of this release", o.levels.Max))
 	} else {
 		blocks = append(blocks, gatewayBlocks(gateways, m.Raise, m.Without)...)
 	}
@@ -75,22 +76,22 @@ func (n *Node) level(c service.Call[linkpb.Level]) {
 		refuse(wirepb.Code_UNAVAILABLE, "level %d: %s", m.Raise, strings.Join(blocks, "; "))
 		return
 	}
-	if own := n.cfg.Levels; !own.Holds(m.Raise) {
-		refuse(wirepb.Code_UNAVAILABLE, "level %d: the leader %s supports %v", m.Raise, n.name, own)
+	if own := o.levels; !own.Holds(m.Raise) {
+		refuse(wirepb.Code_UNAVAILABLE, "level %d: the leader %s supports %v", m.Raise, o.name, own)
 		return
 	}
 	if m.DryRun {
-		n.answerLevel(list, silent, reply)
+		o.answerLevel(list, silent, reply)
 		return
 	}
 	exemptNodes := slices.DeleteFunc(slices.Clone(m.Without), func(name string) bool { return !isNode(name) })
-	n.coord.Raise(m.Raise, exemptNodes, func(r *linkpb.Response) {
+	o.coord.Raise(m.Raise, exemptNodes, func(r *linkpb.Response) {
 		if r.Code != wirepb.Code_OK {
 			reply(r)
 			return
 		}
-		n.log.Warn("cluster level raised", "level", m.Raise, "without", m.Without)
-		n.answerLevel(n.coord.View().Members, silent, reply)
+		o.log.Warn("cluster level raised", "level", m.Raise, "without", m.Without)
+		o.answerLevel(o.coord.View().Members, silent, reply)
 	})
 }
 
@@ -110,35 +111,37 @@ func hostsReplica(v coordinator.View, name string) bool {
 	return v.KeptBy(name, false) || slices.ContainsFunc(v.Shards, func(s coordinator.Shard) bool { return s.KeptBy(name, false) })
 }
 
-// heardLevel handles the cluster's level in a member list from a link. That is needed because a node that does
-// not support the level gets no entries, and so does not learn it from its own log.
-func (n *Node) heardLevel(level uint32) {
-	for {
-		select {
-		case n.newLevel <- level:
-			return
-		case old := <-n.newLevel:
-			level = max(level, old)
-		}
-	}
+func (o *operations) answerLevel(list *linkpb.Members, silent []string, reply func(*linkpb.Response)) {
+	reply(service.OK(&linkpb.LevelReply{Members: list, Silent: silent, Gateways: o.contacts.GatewayLevels()}))
 }
 
-func (n *Node) answerLevel(list *linkpb.Members, silent []string, reply func(*linkpb.Response)) {
-	reply(service.OK(&linkpb.LevelReply{Members: list, Silent: silent, Gateways: n.contacts.GatewayLevels()}))
-}
-
-// unanswered returns the members that do not currently answer the coordinator's leader. silent ones have not done so for lostAfter.
+// unanswered returns the members that do not currently answer the coordinator's leader. silent ones have not done so for admission.LostAfter.
 // For unheard ones it is too early to tell, because the gap is short or the leader is new.
 func unanswered(st raftgroup.Status, list *linkpb.Members) (silent, unheard []string) {
 	for _, m := range list.GetMembers() {
 		id := raftgroup.ServerID(m.Server)
 		switch _, heard := st.Matched[id]; {
 		case id == st.Leader || heard:
-		case st.Silent[id] < lostAfter:
+		case st.Silent[id] < admission.LostAfter:
 			unheard = append(unheard, m.Name)
 		default:
 			silent = append(silent, m.Name)
 		}
 	}
 	return silent, unheard
+}
+
+// revokeCertificate revokes a certificate across the cluster.
+func (o *operations) revokeCertificate(c service.Call[linkpb.Distrust]) {
+	m, reply := c.Body, c.Reply
+	if !o.groups.ServesCoordinator() {
+		reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
+		return
+	}
+	o.coord.Distrust(m.Certificate, func(r *linkpb.Response) {
+		if r.Code == wirepb.Code_OK {
+			o.log.Warn("certificate revoked", "serial", m.Certificate.GetSerial())
+		}
+		reply(r)
+	})
 }

@@ -7,6 +7,7 @@ import (
 
 	"teahouse/node/coordinator/placement"
 	"teahouse/node/load"
+	"teahouse/node/membership/survey"
 	"teahouse/pkg/cluster/link/linkpb"
 )
 
@@ -26,7 +27,7 @@ type Load interface {
 func (h *health) forLoad(members *linkpb.Members, replies map[string]*linkpb.ReplicasReply) load.Survey {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	s := load.Survey{Replies: replies, Reports: reportsOf(replies), Gone: make(map[string]time.Duration)}
+	s := load.Survey{Replies: replies, Reports: survey.Reports(replies), Gone: make(map[string]time.Duration)}
 	for _, m := range members.GetMembers() {
 		s.Gone[m.Name] = h.seen.Gone(time.Now(), m.Name)
 	}

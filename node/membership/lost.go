@@ -31,33 +31,33 @@ const (
 )
 
 // refuseLost returns why a shard cannot be abandoned, or "". Its replicas may still come back with all acknowledged writes.
-func (n *Node) refuseLost(id game.GroupID) string {
-	leader, gone := n.peers.Leader(id), n.health.leaderlessFor(id)
+func (o *operations) refuseLost(id game.GroupID) string {
+	leader, gone := o.peers.Leader(id), o.health.leaderlessFor(id)
 	switch {
-	case !slices.ContainsFunc(n.coord.View().Shards, func(s coordinator.Shard) bool { return s.ID == id }):
+	case !slices.ContainsFunc(o.coord.View().Shards, func(s coordinator.Shard) bool { return s.ID == id }):
 		return "" // already abandoned
 	case leader != "":
 		return fmt.Sprintf("shard %d is not lost: %s leads it", id, leader)
-	case gone < n.cfg.GiveUpAfter:
-		return fmt.Sprintf("shard %d has had no leader for %v; it can be abandoned after %v without one", id, gone.Round(time.Second), n.cfg.GiveUpAfter)
+	case gone < o.giveUpAfter:
+		return fmt.Sprintf("shard %d has had no leader for %v; it can be abandoned after %v without one", id, gone.Round(time.Second), o.giveUpAfter)
 	}
 	return ""
 }
 
 // startAbandon abandons a shard whose disks are gone, in a background job. done is called when that finishes, or after begunAfter.
-func (n *Node) startAbandon(id game.GroupID, done func(*linkpb.Response)) {
+func (o *operations) startAbandon(id game.GroupID, done func(*linkpb.Response)) {
 	var once sync.Once
 	answer := func(r *linkpb.Response) { once.Do(func() { done(r) }) }
-	err := n.pool.Submit(func() {
+	err := o.pool.Submit(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), loseWithin)
 		defer cancel()
 		defer time.AfterFunc(begunAfter, func() { answer(&linkpb.Response{}) }).Stop()
-		if err := panics.Try(func() error { return n.abandonShard(ctx, id) }); err != nil {
-			n.log.Error("cannot abandon a shard yet; repeat admin lost", "shard", id, "error", err)
+		if err := panics.Try(func() error { return o.abandonShard(ctx, id) }); err != nil {
+			o.log.Error("cannot abandon a shard yet; repeat admin lost", "shard", id, "error", err)
 			answer(&linkpb.Response{Code: wirepb.Code_BUSY, Detail: fmt.Sprintf("shard %d is not abandoned yet: %v", id, err)})
 			return
 		}
-		n.log.Warn("shard abandoned", "shard", id)
+		o.log.Warn("shard abandoned", "shard", id)
 		answer(&linkpb.Response{})
 	})
 	if err != nil {
@@ -66,17 +66,17 @@ func (n *Node) startAbandon(id game.GroupID, done func(*linkpb.Response)) {
 }
 
 // previewLoss answers a dry run with the effects of abandoning a shard.
-func (n *Node) previewLoss(id game.GroupID, group *raftgroup.Group, reply func(*linkpb.Response)) {
-	err := n.lookup.Answer(reply, func(reply func(*linkpb.Response)) {
+func (o *operations) previewLoss(id game.GroupID, group *raftgroup.Group, reply func(*linkpb.Response)) {
+	err := o.lookup.Answer(reply, func(reply func(*linkpb.Response)) {
 		ctx, cancel := context.WithTimeout(context.Background(), begunAfter)
 		defer cancel()
-		saved, unsaved, err := n.restorer.Preview(ctx, id)
+		saved, unsaved, err := o.restorer.Preview(ctx, id)
 		if err != nil {
 			reply(service.Refuse(wirepb.Code_UNAVAILABLE, "cannot tell which matches of shard %d have a checkpoint: the database has not answered", id))
 			return
 		}
-		out := n.Placed(group)
-		out.Loss = &linkpb.Loss{Voided: uint32(len(n.coord.Tables(id)) + unsaved), Restored: uint32(saved)}
+		out := o.placed(group)
+		out.Loss = &linkpb.Loss{Voided: uint32(len(o.coord.Tables(id)) + unsaved), Restored: uint32(saved)}
 		reply(service.OK(out))
 	})
 	if err != nil {
@@ -87,49 +87,49 @@ func (n *Node) previewLoss(id game.GroupID, group *raftgroup.Group, reply func(*
 // abandonShard voids a shard's live tables, leaves its correspondence matches to the restore, and closes the shard. Each step is derived
 // from the log, so the next leader can continue. If ctx ends, the error says what is left. The database is written first, so that
 // returning replicas cannot settle a hand of a voided table.
-func (n *Node) abandonShard(ctx context.Context, id game.GroupID) error {
+func (o *operations) abandonShard(ctx context.Context, id game.GroupID) error {
 	tick := time.NewTicker(arrangeEvery)
 	defer tick.Stop()
 	for {
-		v := n.coord.View()
+		v := o.coord.View()
 		i := slices.IndexFunc(v.Shards, func(s coordinator.Shard) bool { return s.ID == id })
 		if i < 0 {
 			return nil
 		}
-		tables := n.coord.Tables(id)
-		err := n.abandonStep(ctx, v, v.Shards[i], tables)
+		tables := o.coord.Tables(id)
+		err := o.abandonStep(ctx, v, v.Shards[i], tables)
 		if err != nil {
 			select {
 			case <-tick.C:
 			case <-ctx.Done():
 			}
 		}
-		if ctx.Err() != nil || !n.ServesCoordinator() {
+		if ctx.Err() != nil || !o.groups.ServesCoordinator() {
 			return fmt.Errorf("%d tables are left: %w", len(tables), cmp.Or(err, ctx.Err(), raftgroup.ErrNotLeader))
 		}
 	}
 }
 
 // abandonStep takes the next step of abandonShard.
-func (n *Node) abandonStep(ctx context.Context, v coordinator.View, s coordinator.Shard, tables []game.TableID) error {
-	plan, members := n.coord.Planned()
+func (o *operations) abandonStep(ctx context.Context, v coordinator.View, s coordinator.Shard, tables []game.TableID) error {
+	plan, members := o.coord.Planned()
 	open := slices.ContainsFunc(plan.Shards, func(p placement.Shard) bool { return p.ID == uint32(s.ID) && !p.Retiring })
 	switch {
 	case v.Replacing != nil && slices.Contains(v.Replacing.Groups, s.ID): // a disk replacement waits for this shard, and blocks others
-		return logged(ctx, func(done func(*linkpb.Response)) { n.coord.Replaced(v.Replacing.Server, s.ID, done) })
+		return logged(ctx, func(done func(*linkpb.Response)) { o.coord.Replaced(v.Replacing.Server, s.ID, done) })
 	case s.Arranging != 0: // a reconfiguration is pending that the lost shard can never finish; log it as done
-		return logged(ctx, func(done func(*linkpb.Response)) { n.coord.Arranged(s.ID, s.Arranging, done) })
+		return logged(ctx, func(done func(*linkpb.Response)) { o.coord.Arranged(s.ID, s.Arranging, done) })
 	case open: // retire it, so that it gets no new tables
 		return logged(ctx, func(done func(*linkpb.Response)) {
-			n.coord.Arrange(placement.Step{Retire: uint32(s.ID)}, members, done)
+			o.coord.Arrange(placement.Step{Retire: uint32(s.ID)}, members, done)
 		})
 	case len(tables) > 0:
-		return n.voidTables(ctx, tables)
+		return o.voidTables(ctx, tables)
 	}
-	if matches := n.coord.MatchesOn(s.ID); len(matches) > 0 {
-		return n.coord.Strand(ctx, s.ID, matches)
+	if matches := o.coord.MatchesOn(s.ID); len(matches) > 0 {
+		return o.coord.Strand(ctx, s.ID, matches)
 	}
-	return logged(ctx, func(done func(*linkpb.Response)) { n.coord.Arrange(placement.Step{Close: uint32(s.ID)}, members, done) })
+	return logged(ctx, func(done func(*linkpb.Response)) { o.coord.Arrange(placement.Step{Close: uint32(s.ID)}, members, done) })
 }
 
 // logged proposes a command through put and waits for its outcome. After an error, such as the end of ctx, it may still be applied.
@@ -145,15 +145,15 @@ func logged(ctx context.Context, put func(done func(*linkpb.Response))) error {
 }
 
 // voidTables voids tables, several at a time.
-func (n *Node) voidTables(ctx context.Context, tables []game.TableID) error {
+func (o *operations) voidTables(ctx context.Context, tables []game.TableID) error {
 	var running errgroup.Group
 	running.SetLimit(losesAtOnce)
 	for _, id := range tables {
 		running.Go(func() error {
-			if err := n.void(ctx, n.birth.Cluster, id); err != nil {
+			if err := o.void(ctx, o.cluster, id); err != nil {
 				return err
 			}
-			return logged(ctx, func(done func(*linkpb.Response)) { n.coord.GiveUp(id, done) })
+			return logged(ctx, func(done func(*linkpb.Response)) { o.coord.GiveUp(id, done) })
 		})
 	}
 	return running.Wait()

@@ -1,18 +1,32 @@
-// Package membership keeps a node a member of its cluster: bootstrap, joining, the replicas that it hosts, leadership transfers,
-// rebalancing and leaving. It also handles the methods that inspect or change nodes and shards.
+// Package membership keeps a node a member of its cluster. Node assembles the parts, each of which owns its state:
 //
-// The order of use is New, AwaitBirthRecord, OpenBoots, Attach, Serve, AwaitSpared. Only node/host imports it.
+//   - bootstrap finds or founds the cluster, and discovery the other nodes' addresses.
+//   - admission joins the cluster, admits other nodes, and keeps out copies of data directories.
+//   - hosting starts and deletes the replicas that the roster's view assigns to the node.
+//   - survey collects the members' reports, and probation says which members are unreliable.
+//   - handover moves leaderships, and stopping waits until the cluster can do without the node.
+//
+// This package has the work of the coordinator's leader: the planner, which moves replicas, and the operations of operators.
+//
+// The order of use is New, AwaitBirthRecord, OpenBoots, Attach, Serve, AwaitSafeStop. Only node/host imports it.
 package membership
 
 import (
 	"context"
 	"log/slog"
-	"sync"
-	"sync/atomic"
+	"slices"
 	"time"
 
 	"teahouse/node/coordinator"
+	"teahouse/node/membership/admission"
+	"teahouse/node/membership/bootstrap"
+	"teahouse/node/membership/discovery"
+	"teahouse/node/membership/handover"
+	"teahouse/node/membership/hosting"
+	"teahouse/node/membership/internal/notes"
 	"teahouse/node/membership/roster"
+	"teahouse/node/membership/stopping"
+	"teahouse/node/membership/survey"
 	"teahouse/node/runtime/ingress"
 	"teahouse/node/runtime/remote"
 	"teahouse/node/runtime/service"
@@ -27,9 +41,10 @@ import (
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/store"
+	"teahouse/registry"
 )
 
-// Config holds the settings and dependencies that exist before the node has any connection.
+// Config holds the settings that exist before the node has any connection.
 type Config struct {
 	Name        string // as in the certificate
 	Server      raftgroup.ServerID
@@ -38,19 +53,10 @@ type Config struct {
 	Expect      int           // number of nodes that bootstrap the cluster
 	GiveUpAfter time.Duration // how long a node may be unreachable before it is evicted
 	Levels      versions.Range
-	Versions    func() *linkpb.Versions
-
-	NewShard     func(game.GroupID) (*shard.Shard, error)
-	OnMembers    func(*linkpb.Members)                       // called with each new view
-	KeepsObjects func(ctx context.Context, node string) bool // whether a node still has to hand over objects
-	Waits        func(what string)                           // reports what the start waits for
-	Stores       func() *linkpb.Stores
-	Traffic      func() *linkpb.Traffic
-	Usage        func() *linkpb.Usage
-	Logger       *slog.Logger
+	Logger      *slog.Logger
 }
 
-// Parts are built after New, because they call back into the Node.
+// Parts are built after New, because most of them call back into the Node.
 type Parts struct {
 	Raft          *raftgroup.Host
 	Ingress       *ingress.Ingress
@@ -60,143 +66,210 @@ type Parts struct {
 	Transport     *peer.Transport
 	Port          *peer.Port
 	Work, Lookups *workers.Pool
-	Handlers      service.Methods                                   // take precedence over the handlers of the coordinator and the shards
+	Restorer      *restore.Restorer
+	Load          Load
+	Handlers      service.Methods // take precedence over the handlers of the coordinator and the shards
+	NewShard      func(game.GroupID) (*shard.Shard, error)
+	Waits         func(what string) // reports what the start waits for
+
+	// What the node says about itself.
+	Versions    func() *linkpb.Versions
+	Stores      func() *linkpb.Stores
+	Traffic     func() *linkpb.Traffic
+	Usage       func() *linkpb.Usage
+	Describe    func() *linkpb.Yield // as in handover.Config, like CompareWork
+	CompareWork func(*linkpb.Work)
+
+	// The object store and the database.
+	KeepsObjects  func(ctx context.Context, node string) bool       // whether a node still has to hand over objects
 	CopiesObjects func(members uint64) bool                         // whether this node may lack objects under the member list with this number
-	SecureObjects func(ctx context.Context, staying []string) error // gives each of this node's objects a copy on a node that stays
+	SecureObjects func(ctx context.Context, staying []string) error // as in stopping.Config
 	Void          func(ctx context.Context, cluster string, table game.TableID) error
 	Fence         func(ctx context.Context, cluster string, table game.TableID, correspondence bool) error // as Void, without a webhook
-	Restorer      *restore.Restorer
-	Describe      func() *linkpb.Yield // the gateways' reports, the signing key, the path to the database and the state of the workers; see Node.describe
-	Load          Load
-	CompareWork   func(*linkpb.Work) // takes in how one function of a script fares on a peer
 }
 
-// Tasks are what Serve runs besides its own loops. A task that fails stops the node.
-type Tasks struct {
-	Services []func(context.Context) error // started before the node joins
-	Started  func()                        // called once Services have been started
-	AsMember func(context.Context) error   // starts once the node is a member
-	Ready    func()                        // called once the node is registered
-}
-
-// Node is this node as a member of the cluster.
+// Node is this node as a member of the cluster. It connects the parts, which own the state, and runs them in order.
 type Node struct {
-	// Immutable once Serve runs.
-	cfg          Config
-	name         string
-	server       raftgroup.ServerID
-	log          *slog.Logger
-	disk         *raftstore.Disk
-	used         bool // groups have been started on this disk
-	birth        store.Birth
-	boots        *boots
-	contacts     *link.Contacts
-	raft         *raftgroup.Host
-	in           *ingress.Ingress
-	peers        *remote.Peers
-	coord        *coordinator.Coordinator
-	roster       *roster.Roster
-	transport    *peer.Transport
-	port         *peer.Port
-	pool, lookup *workers.Pool
-	handlers     service.Methods
-	copies       func(uint64) bool
-	secure       func(context.Context, []string) error
-	void         func(context.Context, string, game.TableID) error
-	fence        func(context.Context, string, game.TableID, bool) error
-	restorer     *restore.Restorer
-	described    func() *linkpb.Yield
-	load         Load
-	compareWork  func(*linkpb.Work)
+	*hosting.Groups
 
-	// keeping is held while a replica of a shard or of the coordinator is started or deleted. That syncs the disk, and simulated time
-	// would stand still while a goroutine waits for a sync.Mutex.
-	keeping    chan struct{}
-	asking     sync.Map   // ids of groups whose leadership is being requested, see handleLeaderless
-	dialing    sync.Mutex // held while the directory changes and the links follow it
-	directory  *directory
-	health     health
-	applicants applicants
-	roll       roster.Roll
-	newLevel   chan uint32 // capacity 1: highest level in member lists from links
-	lowLevel   chan uint32 // capacity 1: a level below versions.BaseLevel in such a list
-	replaced   chan error  // capacity 1: why the node must stop; either ErrOutdated, or retired's error for a member list from a link
-	displaced  atomic.Bool // the registry shows another server under this name
-	leaving    atomic.Bool // the node transfers its leaderships and accepts no more
-	hasHalted  atomic.Bool // a halted replica was deleted; a new one would halt too
-	confirmed  atomic.Bool // the cluster has told this process that it is a member
-	gate       gate
-	stop       stop
-	catchUp    catchUp
-	slowDisk   slowDisk
-	tenures    tenures
-	handovers  handovers
-	clocks     clocks
-	rejoined   atomic.Pointer[time.Time] // when the node joined again after an eviction; nil = it has not
-	contact    contact
-	registered registered
+	cfg      Config
+	used     bool        // groups have been started on this disk
+	newLevel chan uint32 // capacity 1: highest level in member lists from links
+	entry    discovery.Entry
+	clocks   survey.Clocks
+	contact  survey.Contact
+	gate     survey.Gate
+	health   health
 
-	mu           sync.Mutex
-	view         coordinator.View
-	shards       map[game.GroupID]*Replica
-	servingSince map[game.GroupID]int64 // when this node started to serve a group as leader, Unix µs
+	// Set by AwaitBirthRecord and OpenBoots.
+	birth    store.Birth
+	boots    *admission.Boots
+	contacts *link.Contacts
+
+	// Set by Attach.
+	raft        *raftgroup.Host
+	in          *ingress.Ingress
+	peers       *remote.Peers
+	roster      *roster.Roster
+	transport   *peer.Transport
+	port        *peer.Port
+	load        Load
+	directory   *discovery.Directory
+	copyCheck   *admission.CopyCheck
+	joiner      *admission.Joiner
+	admitter    *admission.Admitter
+	keeper      *hosting.Keeper
+	attendance  *hosting.Attendance
+	diskWatch   *hosting.DiskWatch
+	leaderships *handover.Leaderships
+	surveyor    *survey.Surveyor
+	stop        *stopping.Procedure
+	reporter    *reporter
+	aligner     *aligner
+	planner     *planner
+	operations  *operations
+	methods     service.Methods
 }
 
 // New returns a node that has not joined yet.
 func New(cfg Config) *Node {
-	return &Node{
-		cfg: cfg, name: cfg.Name, server: cfg.Server, log: cfg.Logger, disk: cfg.Disk, used: cfg.Disk.Used(), directory: newDirectory(),
-		replaced: make(chan error, 1), newLevel: make(chan uint32, 1), lowLevel: make(chan uint32, 1), keeping: make(chan struct{}, 1),
-		shards: make(map[game.GroupID]*Replica), servingSince: make(map[game.GroupID]int64),
+	return &Node{Groups: hosting.NewGroups(cfg.Name, cfg.Server), cfg: cfg, used: cfg.Disk.Used(), newLevel: make(chan uint32, 1)}
+}
+
+// Notes returns the names of the one-line files that a node keeps in its data directory.
+func Notes() []string {
+	return []string{notes.Address, notes.Copy, notes.Evicted, notes.Seen, notes.Zone}
+}
+
+// Meta returns this node's metadata for the registry.
+func (n *Node) Meta() map[string]string { return bootstrap.Meta(n.cfg.Zone, n.cfg.Levels.Max) }
+
+// AwaitBirthRecord returns the cluster's bootstrap record; see bootstrap.Await.
+func (n *Node) AwaitBirthRecord(ctx context.Context, births store.Births, reg registry.Registry, self registry.Instance, cluster string) (_ store.Birth, err error) {
+	n.clocks.Follow(reg)
+	c := n.cfg
+	n.birth, err = bootstrap.Await(ctx, bootstrap.Config{
+		Name: c.Name, Server: c.Server, Data: notes.Dir(c.Data), Disk: c.Disk, Used: n.used, Expect: c.Expect, Entry: &n.entry, Logger: c.Logger,
+	}, births, reg, self, cluster)
+	return n.birth, err
+}
+
+// FirstMembers returns what the coordinator's leader proposes for a cluster that has no members yet.
+func (n *Node) FirstMembers() coordinator.Birth { return bootstrap.FirstMembers(n.birth) }
+
+// OpenBoots reads the peers' boot counts. Call it before AdmitPeer and Rewound.
+func (n *Node) OpenBoots(contacts *link.Contacts) (err error) {
+	n.contacts = contacts
+	alive := func(server string, run uint64) bool { return contacts.Another(server, run, admission.AliveWithin) }
+	occupied := func(server string, run uint64) bool { return n.copyCheck.Occupied(server, run) } // no peer connects before Attach
+	n.boots, err = admission.OpenBoots(n.cfg.Data, alive, occupied, n.mayBeMember)
+	return err
+}
+
+func (n *Node) mayBeMember(server string) bool {
+	members := n.View().Members.GetMembers()
+	return len(members) == 0 || slices.ContainsFunc(members, func(m *linkpb.Member) bool { return m.Server == server })
+}
+
+// Attach builds the parts. Call it before Serve.
+func (n *Node) Attach(p Parts) {
+	name, server, log, data := n.cfg.Name, n.cfg.Server, n.cfg.Logger, notes.Dir(n.cfg.Data)
+	n.raft, n.in, n.peers, n.roster, n.transport, n.port, n.load = p.Raft, p.Ingress, p.Peers, p.Roster, p.Transport, p.Port, p.Load
+	n.Connect(p.Raft, p.Ingress, p.Peers, p.Coordinator, p.Handlers)
+	n.keeper = hosting.NewKeeper(n.Groups, n.cfg.Disk, n.birth, p.NewShard, log)
+	n.attendance = hosting.NewAttendance(n.Groups)
+	n.diskWatch = hosting.NewDiskWatch(n.cfg.Disk, p.Transport)
+	n.directory = discovery.NewDirectory(name, server, p.Peers.SetTargets)
+	n.copyCheck = admission.NewCopyCheck(admission.CopyConfig{
+		Name: name, Server: server, Data: data, Directory: n.directory, Transport: p.Transport, Peers: p.Peers, Waits: p.Waits, Logger: log,
+	})
+	n.joiner = admission.NewJoiner(admission.JoinConfig{
+		Name: name, Zone: n.cfg.Zone, Server: server, Data: data, Disk: n.cfg.Disk, Used: n.used, Versions: p.Versions,
+		Groups: n.Groups, Raft: p.Raft, Roster: p.Roster, Directory: n.directory, Logger: log,
+	})
+	n.admitter = admission.NewAdmitter(admission.AdmitterConfig{Raft: p.Raft, Coordinator: p.Coordinator, Attendance: n.attendance})
+	n.leaderships = handover.New(handover.Config{
+		Name: name, Server: server, Groups: n.Groups, Raft: p.Raft, Ingress: p.Ingress, Peers: p.Peers, Transport: p.Transport,
+		Contacts: n.contacts, Contact: &n.contact, DiskWatch: n.diskWatch, Probation: &n.health.records,
+		Work: p.Work, Lookups: p.Lookups, Describe: p.Describe, CompareWork: p.CompareWork, Logger: log,
+	})
+	n.reporter = &reporter{
+		server: server, disk: n.cfg.Disk, groups: n.Groups, raft: p.Raft, peers: p.Peers, roster: p.Roster, transport: p.Transport,
+		keeper: n.keeper, diskWatch: n.diskWatch, joiner: n.joiner, leaderships: n.leaderships, contact: &n.contact, gate: &n.gate,
+		health: &n.health, load: p.Load, copies: p.CopiesObjects, stores: p.Stores, usage: p.Usage, described: p.Describe,
+	}
+	n.surveyor = survey.New(survey.Config{
+		Name: name, Groups: n.Groups, Peers: p.Peers, Transport: p.Transport, Contacts: n.contacts, Clocks: &n.clocks, Contact: &n.contact,
+		Own: n.reporter.report, News: n.reporter.news, Logger: log,
+	})
+	n.stop = stopping.New(stopping.Config{
+		Name: name, Server: server, Groups: n.Groups, Raft: p.Raft, Peers: p.Peers, Coordinator: p.Coordinator, Roster: p.Roster,
+		Transport: p.Transport, Surveyor: n.surveyor, SecureObjects: p.SecureObjects, Logger: log,
+	})
+	n.reporter.stop = n.stop // a stop surveys this node too
+	n.aligner = &aligner{groups: n.Groups, raft: p.Raft, roster: p.Roster, leaderships: n.leaderships, pool: p.Work, log: log}
+	n.planner = &planner{
+		cluster: n.birth.Cluster, giveUpAfter: n.cfg.GiveUpAfter, groups: n.Groups, raft: p.Raft, peers: p.Peers, coord: p.Coordinator,
+		attendance: n.attendance, directory: n.directory, aligner: n.aligner, health: &n.health, load: p.Load,
+		keepsObjects: p.KeepsObjects, fence: p.Fence, log: log,
+	}
+	n.operations = &operations{
+		name: name, cluster: n.birth.Cluster, levels: n.cfg.Levels, giveUpAfter: n.cfg.GiveUpAfter, groups: n.Groups, raft: p.Raft,
+		peers: p.Peers, coord: p.Coordinator, contacts: n.contacts, attendance: n.attendance, admitter: n.admitter, planner: n.planner,
+		health: &n.health, load: p.Load, restorer: p.Restorer, pool: p.Work, lookup: p.Lookups,
+		stores: p.Stores, traffic: p.Traffic, void: p.Void, log: log,
+	}
+	n.methods = n.bindMethods()
+}
+
+// Methods returns the handlers of the methods that concern members, replicas and leaderships. They may be called after Attach.
+func (n *Node) Methods() service.Methods {
+	methods := n.bindMethods()
+	for name := range methods {
+		methods[name] = func(from string, req *linkpb.Request, reply service.Reply) { n.methods[name](from, req, reply) }
+	}
+	return methods
+}
+
+func (n *Node) bindMethods() service.Methods {
+	return service.Methods{
+		link.MethodJoin: n.admitter.HandleJoin,
+		link.MethodOffer: func(from string, req *linkpb.Request, reply service.Reply) {
+			reply(n.leaderships.HandleOffer(from, req))
+		},
+		link.MethodFetch: func(from string, req *linkpb.Request, reply service.Reply) {
+			reply(n.attendance.HandleFetch(from, req))
+		},
+		link.MethodReplicas: service.Typed(n.reporter.surveyed),
+		link.MethodStop:     service.Typed(n.stop.HandleStop),
+		link.MethodAlign:    service.Typed(n.aligner.alignShard),
+		link.MethodYield:    service.Typed(n.leaderships.HandleYield),
+		link.MethodUnled:    service.Typed(n.leaderships.HandleLeaderless),
+		link.MethodSpare:    service.Typed(n.leaderships.HandleSafeToStop),
+		link.MethodLevel:    service.Typed(n.operations.level),
+		link.MethodNodes:    service.Typed(n.operations.nodes),
+		link.MethodDistrust: service.Typed(n.operations.revokeCertificate),
 	}
 }
 
-// Attach supplies the dependencies that are built after New. Call it before Serve.
-func (n *Node) Attach(p Parts) {
-	n.load = p.Load
-	n.raft, n.in, n.peers, n.coord, n.roster = p.Raft, p.Ingress, p.Peers, p.Coordinator, p.Roster
-	n.transport, n.port, n.pool, n.lookup, n.handlers, n.void = p.Transport, p.Port, p.Work, p.Lookups, p.Handlers, p.Void
-	n.fence, n.secure = p.Fence, p.SecureObjects
-	n.copies, n.restorer, n.described, n.compareWork = p.CopiesObjects, p.Restorer, p.Describe, p.CompareWork
-}
+// AdmitPeer implements peer.Config.Admit: it refuses a node that runs on an outdated or duplicated data directory.
+func (n *Node) AdmitPeer(p peer.Peer) error { return n.boots.Admit(p) }
 
-// Leaving reports whether the node is shutting down.
-func (n *Node) Leaving() bool { return n.leaving.Load() }
+// IsOutdated implements peer.Config.Outdated.
+func (n *Node) IsOutdated(by peer.Peer) { n.joiner.Outdated(by) }
+
+// Rewound refuses a server that has lost acknowledged writes, until it returns with another disk.
+func (n *Node) Rewound(id raftgroup.ServerID) {
+	if err := n.boots.Outdate(string(id)); err != nil {
+		n.cfg.Logger.Error("cannot record that a server has lost data; check this node's disk, and restart that server on an empty data directory", "server", id, "error", err)
+	}
+}
 
 // Resolve returns a server's last known address.
-func (n *Node) Resolve(id raftgroup.ServerID) (addr string, ok bool) { return n.directory.raft(id) }
+func (n *Node) Resolve(id raftgroup.ServerID) (addr string, ok bool) { return n.directory.Resolve(id) }
 
-// ServingSince is when this node started to serve a group as its leader, in Unix microseconds; 0 = it does not.
-func (n *Node) ServingSince(id game.GroupID) int64 {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return n.servingSince[id]
-}
+// LinkBroke records that the link to a node has broken.
+func (n *Node) LinkBroke(node string) { n.contact.LinkBroke(node) }
 
-// Methods returns the handlers of the methods that concern members, replicas and leaderships.
-func (n *Node) Methods() service.Methods {
-	return service.Methods{
-		link.MethodJoin: func(from string, req *linkpb.Request, reply service.Reply) {
-			if refusal := n.refuseJoin(from, req); refusal != nil {
-				reply(refusal)
-				return
-			}
-			if change := zoneChange(req, n.coord.View().Members); change != nil {
-				n.coord.Tend(change, reply)
-				return
-			}
-			n.coord.Handle(from, req, n.explainJoin(req, reply))
-		},
-		link.MethodOffer:    func(from string, req *linkpb.Request, reply service.Reply) { reply(n.offered(from, req)) },
-		link.MethodFetch:    func(from string, req *linkpb.Request, reply service.Reply) { reply(n.fetched(from, req)) },
-		link.MethodReplicas: service.Typed(n.surveyed),
-		link.MethodStop:     service.Typed(n.handleStop),
-		link.MethodAlign:    service.Typed(n.alignShard),
-		link.MethodYield:    service.Typed(n.handleTransferRequest),
-		link.MethodUnled:    service.Typed(n.handleLeaderless),
-		link.MethodSpare:    service.Typed(n.safeToStop),
-		link.MethodLevel:    service.Typed(n.level),
-		link.MethodNodes:    service.Typed(n.nodes),
-		link.MethodDistrust: service.Typed(n.revokeCertificate),
-	}
-}
+// AwaitSafeStop returns once the cluster can do without this node, after limit, or when ctx ends. End Serve's context next.
+func (n *Node) AwaitSafeStop(ctx context.Context, limit time.Duration) { n.stop.Await(ctx, limit) }

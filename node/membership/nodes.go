@@ -1,68 +1,102 @@
 package membership
 
 import (
+	"context"
 	"fmt"
+	"log/slog"
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
+	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/coordpb"
 	"teahouse/node/coordinator/placement"
 	"teahouse/node/coordinator/state"
+	"teahouse/node/membership/admission"
+	"teahouse/node/membership/hosting"
+	"teahouse/node/membership/roster"
+	"teahouse/node/runtime/remote"
 	"teahouse/node/runtime/service"
+	"teahouse/node/runtime/workers"
+	"teahouse/node/storage/restore"
 	problem "teahouse/pkg/admin/health"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/raftgroup"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
 
+// operations answers the operators' requests about nodes, shards and the level while this node leads the coordinator.
+type operations struct {
+	name, cluster string
+	levels        versions.Range
+	giveUpAfter   time.Duration
+	groups        *hosting.Groups
+	raft          *raftgroup.Host
+	peers         *remote.Peers
+	coord         *coordinator.Coordinator
+	contacts      *link.Contacts
+	attendance    *hosting.Attendance
+	admitter      *admission.Admitter
+	planner       *planner
+	health        *health
+	load          Load
+	restorer      *restore.Restorer
+	pool, lookup  *workers.Pool
+	stores        func() *linkpb.Stores
+	traffic       func() *linkpb.Traffic
+	void          func(ctx context.Context, cluster string, table game.TableID) error
+	log           *slog.Logger
+}
+
 // nodes reports the members and the placement of the shards, or logs an operator's change to them.
-func (n *Node) nodes(c service.Call[linkpb.Nodes]) {
+func (o *operations) nodes(c service.Call[linkpb.Nodes]) {
 	m, reply := c.Body, c.Reply
 	refuse := func(code wirepb.Code, detail string) { reply(&linkpb.Response{Code: code, Detail: detail}) }
-	group, ok := n.raft.Group(raftgroup.Coordinator)
-	if !ok || !n.ServesCoordinator() {
+	group, ok := o.raft.Group(raftgroup.Coordinator)
+	if !ok || !o.groups.ServesCoordinator() {
 		refuse(wirepb.Code_NOT_LEADER, "")
 		return
 	}
-	v := n.coord.View()
+	v := o.coord.View()
 	if link.NodesChange(m) == "" {
-		n.answerNodes(group, reply)
+		o.answerNodes(group, reply)
 		return
 	}
-	silent, _ := unanswered(n.answering(group), v.Members) // members that are only briefly unresponsive are ignored: they may have just joined
-	code, why := n.refuseNodes(m, v.Members, silent)
+	silent, _ := unanswered(o.attendance.Status(group), v.Members) // members that are only briefly unresponsive are ignored: they may have just joined
+	code, why := o.refuseNodes(m, v.Members, silent)
 	if code == wirepb.Code_OK {
-		code, why = n.refuseOverride(m, v.Members)
+		code, why = o.refuseOverride(m, v.Members)
 	}
 	if code != wirepb.Code_OK {
 		refuse(code, why)
 		return
 	}
 	if m.DryRun && m.Lost != 0 {
-		n.previewLoss(game.GroupID(m.Lost), group, reply)
+		o.previewLoss(game.GroupID(m.Lost), group, reply)
 		return
 	}
-	done := m.Successor != "" && replaced(v.Members, m.Drain) && evicted(v.Members, m.Drain) == ""
+	done := m.Successor != "" && replaced(v.Members, m.Drain) && roster.Evicted(v.Members, m.Drain) == ""
 	if m.DryRun || done {
-		n.answerNodes(group, reply)
+		o.answerNodes(group, reply)
 		return
 	}
-	n.log.Warn("operator changed the nodes", "change", m)
-	n.change(m, func(r *linkpb.Response) {
+	o.log.Warn("operator changed the nodes", "change", m)
+	o.change(m, func(r *linkpb.Response) {
 		if r.Code != wirepb.Code_OK {
 			reply(r)
 			return
 		}
-		n.health.say("the requested change is being planned") // else it would look done until the planner has seen it
-		n.answerNodes(group, reply)
+		o.health.say("the requested change is being planned") // else it would look done until the planner has seen it
+		o.answerNodes(group, reply)
 	})
 }
 
 // change proposes an operator's change to the coordinator's log; done is called exactly once.
-func (n *Node) change(m *linkpb.Nodes, done func(*linkpb.Response)) {
+func (o *operations) change(m *linkpb.Nodes, done func(*linkpb.Response)) {
 	t := &coordpb.Tend{
 		Node: m.Drain + m.Undrain + m.Weigh + m.Zone.GetNode(), Shrink: m.Shrink, Weight: m.Weight, Hold: m.Hold,
 		Votes: m.Voters, Manual: m.Manual, Retire: m.Retire,
@@ -75,47 +109,47 @@ func (n *Node) change(m *linkpb.Nodes, done func(*linkpb.Response)) {
 	}
 	switch {
 	case m.Admit != "":
-		n.admit(m.Admit, done)
+		o.admitter.Approve(m.Admit, done)
 	case m.Move != nil:
-		step, members := n.move(m.Move)
-		n.coord.Arrange(step, members, done)
+		step, members := o.move(m.Move)
+		o.coord.Arrange(step, members, done)
 	case m.Lost != 0:
-		n.startAbandon(game.GroupID(m.Lost), done)
+		o.startAbandon(game.GroupID(m.Lost), done)
 	case m.Transfer != 0:
-		step, members := n.lead(m)
+		step, members := o.lead(m)
 		if step.Empty() { // the node is already the preferred leader
 			done(&linkpb.Response{})
 			return
 		}
-		n.coord.Arrange(step, members, done)
-	case m.Successor != "" && evicted(n.coord.View().Members, m.Drain) == "":
-		members := n.coord.View().Members.GetMembers()
+		o.coord.Arrange(step, members, done)
+	case m.Successor != "" && roster.Evicted(o.coord.View().Members, m.Drain) == "":
+		members := o.coord.View().Members.GetMembers()
 		i := slices.IndexFunc(members, func(old *linkpb.Member) bool { return old.Name == m.Drain })
 		if i < 0 { // it has just been removed
 			done(&linkpb.Response{})
 			return
 		}
-		n.coord.Tend(&coordpb.Tend{Node: m.Successor, Weight: max(1, members[i].Weight)}, func(r *linkpb.Response) {
+		o.coord.Tend(&coordpb.Tend{Node: m.Successor, Weight: max(1, members[i].Weight)}, func(r *linkpb.Response) {
 			if r.Code != wirepb.Code_OK {
 				done(r)
 				return
 			}
-			n.coord.Tend(t, done)
+			o.coord.Tend(t, done)
 		})
 	default:
-		n.coord.Tend(t, done)
+		o.coord.Tend(t, done)
 	}
 }
 
 // lead returns the step that gives a shard the leader that an operator has chosen, and the number of the member list it is based on.
-func (n *Node) lead(m *linkpb.Nodes) (placement.Step, uint64) {
-	cluster, number := n.planned()
+func (o *operations) lead(m *linkpb.Nodes) (placement.Step, uint64) {
+	cluster, number := o.planner.planned()
 	return placement.Lead(cluster, m.Transfer, m.Leader), number
 }
 
 // replaced reports whether a node was a member and has been removed.
 func replaced(members *linkpb.Members, name string) bool {
-	return servers(members)[name] == "" && slices.ContainsFunc(members.GetRetired(), func(server string) bool {
+	return roster.Servers(members)[name] == "" && slices.ContainsFunc(members.GetRetired(), func(server string) bool {
 		i := strings.LastIndexByte(server, '-') // the disk's id follows
 		return i > 0 && server[:i] == name
 	})
@@ -123,9 +157,9 @@ func replaced(members *linkpb.Members, name string) bool {
 
 // refuseNodes validates a change before it is proposed, because a rejection in the log carries no reason. silent are the unreachable
 // members.
-func (n *Node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []string) (wirepb.Code, string) {
+func (o *operations) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []string) (wirepb.Code, string) {
 	set := slices.DeleteFunc([]string{m.Drain, m.Undrain, m.Weigh, m.Leader, m.Zone.GetNode()}, func(s string) bool { return s == "" })
-	plan, _ := n.coord.Planned()
+	plan, _ := o.coord.Planned()
 	stay := 0
 	for _, p := range plan.Members {
 		hosts := slices.ContainsFunc(plan.Shards, func(s placement.Shard) bool { return slices.Contains(s.Replicas, p.Name) })
@@ -143,10 +177,10 @@ func (n *Node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []st
 		set = append(set, m.Move.From, m.Move.To)
 	}
 	for _, name := range set {
-		gone := evicted(members, name) != "" || m.Successor != "" && replaced(members, name)
+		gone := roster.Evicted(members, name) != "" || m.Successor != "" && replaced(members, name)
 		removesAgain := name == m.Drain && gone
-		if servers(members)[name] == "" && !removesAgain {
-			detail := fmt.Sprintf("unknown node %q: want one of %s", name, strings.Join(slices.Sorted(maps.Keys(servers(members))), ", "))
+		if roster.Servers(members)[name] == "" && !removesAgain {
+			detail := fmt.Sprintf("unknown node %q: want one of %s", name, strings.Join(slices.Sorted(maps.Keys(roster.Servers(members))), ", "))
 			if name == m.Drain || name == m.Undrain {
 				detail += "; for a gateway, use admin gateway drain or undrain"
 			}
@@ -157,7 +191,7 @@ func (n *Node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []st
 		return wirepb.Code_UNAVAILABLE, m.Successor + " cannot be the replacement: it is unreachable or draining"
 	}
 	if m.Transfer != 0 {
-		if step, _ := n.lead(m); step.Empty() && step.Why != "" {
+		if step, _ := o.lead(m); step.Empty() && step.Why != "" {
 			return wirepb.Code_UNAVAILABLE, step.Why
 		}
 	}
@@ -165,14 +199,14 @@ func (n *Node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []st
 		if plan.Last < m.Lost {
 			return wirepb.Code_NOT_FOUND, fmt.Sprintf("shard %d has never existed", m.Lost)
 		}
-		if why := n.refuseLost(game.GroupID(m.Lost)); why != "" {
+		if why := o.refuseLost(game.GroupID(m.Lost)); why != "" {
 			return wirepb.Code_UNAVAILABLE, why
 		}
 	}
 	switch {
 	case m.Weigh != "" && (m.Weight < 1 || m.Weight > state.MaxWeight):
 		return wirepb.Code_BAD_REQUEST, fmt.Sprintf("weight %d: want 1 to %d", m.Weight, state.MaxWeight)
-	case m.Drain == "" || servers(members)[m.Drain] == "" || isDraining(members, m.Drain):
+	case m.Drain == "" || roster.Servers(members)[m.Drain] == "" || isDraining(members, m.Drain):
 		return wirepb.Code_OK, ""
 	case stay == 1:
 		return wirepb.Code_UNAVAILABLE, m.Drain + " is the last node"
@@ -190,38 +224,75 @@ func (n *Node) refuseNodes(m *linkpb.Nodes, members *linkpb.Members, silent []st
 	if m.Successor != "" {
 		return wirepb.Code_OK, ""
 	}
-	why := refuseOverload(n.load, m.Drain, members, silent)
+	why := refuseOverload(o.load, m.Drain, members, silent)
 	if why != "" {
 		return wirepb.Code_UNAVAILABLE, why
 	}
 	return wirepb.Code_OK, ""
 }
 
-func (n *Node) answerNodes(group *raftgroup.Group, reply func(*linkpb.Response)) {
-	reply(service.OK(n.Placed(group)))
+func (o *operations) answerNodes(group *raftgroup.Group, reply func(*linkpb.Response)) {
+	reply(service.OK(o.placed(group)))
 }
 
-// Placed returns the placement and the members' health, as the coordinator's leader knows them.
-func (n *Node) Placed(group *raftgroup.Group) *linkpb.NodesReply {
-	v := n.coord.View()
-	plan, number := n.coord.Planned()
+// placed returns the placement and the members' health, as the coordinator's leader knows them.
+func (o *operations) placed(group *raftgroup.Group) *linkpb.NodesReply {
+	v := o.coord.View()
+	plan, number := o.coord.Planned()
 	out := &linkpb.NodesReply{
-		Members: v.Members, Hold: v.Hold, Next: n.health.says(number), Voters: v.Votes, Manual: v.Manual, Applicants: n.applicants.all(v.Members),
-		Stores: n.cfg.Stores(), Traffic: n.cfg.Traffic(), Restoring: n.restorer.Status(),
+		Members: v.Members, Hold: v.Hold, Next: o.health.says(number), Voters: v.Votes, Manual: v.Manual, Applicants: o.admitter.Applicants.All(v.Members),
+		Stores: o.stores(), Traffic: o.traffic(), Restoring: o.restorer.Status(),
 	}
-	out.Silent, out.Unheard = unanswered(n.answering(group), v.Members)
-	out.Halted, out.Behind = n.health.ailing(plan)
-	out.Stopping = n.health.stopping()
-	out.Slow, out.Probation = n.health.troubled()
-	out.DatabaseBehind, out.Impairments = n.health.problems()
-	out.Shards = append(out.Shards, &linkpb.Placement{Replicas: plan.Voters, Leader: n.name, Moving: plan.Electing})
+	out.Silent, out.Unheard = unanswered(o.attendance.Status(group), v.Members)
+	out.Halted, out.Behind = o.health.ailing(plan)
+	out.Stopping = o.health.stopping()
+	out.Slow, out.Probation = o.health.troubled()
+	out.DatabaseBehind, out.Impairments = o.health.problems()
+	out.Shards = append(out.Shards, &linkpb.Placement{Replicas: plan.Voters, Leader: o.name, Moving: plan.Electing})
 	for _, s := range plan.Shards {
 		out.Shards = append(out.Shards, &linkpb.Placement{
-			Group: s.ID, Replicas: s.Replicas, Leader: n.peers.Leader(game.GroupID(s.ID)), Filling: s.Filling,
+			Group: s.ID, Replicas: s.Replicas, Leader: o.peers.Leader(game.GroupID(s.ID)), Filling: s.Filling,
 			Moving: s.Moving, Retiring: s.Retiring, Tables: uint32(s.Tables),
 		})
 	}
-	n.load.Describe(out)
-	n.reportTransfers(out, plan)
+	o.load.Describe(out)
+	o.reportTransfers(out, plan)
 	return out
+}
+
+// refuseOverride validates an operator's placement override against node/coordinator/placement.
+func (o *operations) refuseOverride(m *linkpb.Nodes, members *linkpb.Members) (wirepb.Code, string) {
+	if m.Move != nil {
+		if step, _ := o.move(m.Move); step.Empty() {
+			return wirepb.Code_UNAVAILABLE, step.Why
+		}
+	}
+	if m.Voters == nil && m.Zone == nil && m.Retire == 0 && m.Manual == nil {
+		if m.Admit != "" && o.admitter.Applicants.Find(m.Admit) == nil && roster.Servers(members)[m.Admit] == "" {
+			return wirepb.Code_NOT_FOUND, m.Admit + " is not waiting to join; admin joins lists the nodes that are"
+		}
+		return wirepb.Code_OK, ""
+	}
+	plan, _ := o.coord.Planned()
+	stay := 0
+	for _, p := range plan.Members {
+		if !p.Draining {
+			stay++
+		}
+	}
+	switch votes := int(m.GetVoters()); {
+	case m.Voters != nil && votes != 0 && votes != 3 && votes != 5:
+		return wirepb.Code_BAD_REQUEST, fmt.Sprintf("%d voters: want 3 or 5", votes)
+	case votes > stay:
+		return wirepb.Code_UNAVAILABLE, fmt.Sprintf("%d voters need as many nodes, but there are only %d", votes, stay)
+	case m.Retire != 0 && !slices.ContainsFunc(plan.Shards, func(s placement.Shard) bool { return s.ID == m.Retire }):
+		return wirepb.Code_NOT_FOUND, fmt.Sprintf("there is no shard %d", m.Retire)
+	}
+	return wirepb.Code_OK, ""
+}
+
+// move returns the step that moves a shard's replica from one node to another, and the number of the member list it is based on.
+func (o *operations) move(m *linkpb.Nodes_Move) (placement.Step, uint64) {
+	cluster, number := o.planner.planned()
+	return placement.Move(cluster, m.Shard, m.From, m.To), number
 }

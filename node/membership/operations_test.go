@@ -12,6 +12,9 @@ import (
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/placement"
+	"teahouse/node/membership/admission"
+	"teahouse/node/membership/roster"
+	"teahouse/node/membership/survey"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/simnet"
@@ -36,7 +39,7 @@ func TestOperatorRaisesTheLevel(t *testing.T) {
 		if reachable, _ := leader.Site(); reachable {
 			c.Error("players can reach a node without a gateway")
 		}
-		defer c.gateway("old", 0, leader.name).Close()
+		defer c.gateway("old", 0, leader.cfg.Name).Close()
 		if reachable, _ := leader.Site(); !reachable {
 			c.Error("players cannot reach a node with a gateway")
 		}
@@ -48,14 +51,14 @@ func TestOperatorRaisesTheLevel(t *testing.T) {
 		c.wantError(raise(&linkpb.Level{Raise: newestLevel, Without: []string{"typo"}}), `unknown node or gateway "typo"`)
 
 		other := "node-1"
-		if leader.name == other {
+		if leader.cfg.Name == other {
 			other = "node-2"
 		}
 		if got := c.machines[other].Stats(); got.Nodes != nil {
 			c.Errorf("a follower exports %v", got)
 		}
 		c.stop(other)
-		time.Sleep(2 * lostAfter)
+		time.Sleep(2 * admission.LostAfter)
 		c.wantError(raise(&linkpb.Level{Raise: newestLevel, Without: []string{"old"}}), other+" is unreachable")
 		for _, step := range []struct {
 			ask  *linkpb.Level
@@ -112,7 +115,7 @@ func TestLeadershipFollowsTheGateways(t *testing.T) {
 			must(gateway.Call(c.Context(), unled))
 			return c.leader(shard) == c.machines["node-2"]
 		})
-		time.Sleep(2 * balanceChecks * balanceEvery)
+		time.Sleep(4 * time.Second)
 		if c.balanced() {
 			c.Error("the preferred leader has taken the shard out of the gateway's reach")
 		}
@@ -139,7 +142,7 @@ func TestPreferredLeaderWaitsUntilItsLinksHold(t *testing.T) {
 		})
 		repaired := time.Now()
 		c.await("node-2 leads its shard again", c.balanced)
-		if took := time.Since(repaired); took < provenAfter-time.Second || took > provenAfter+5*time.Second {
+		if took := time.Since(repaired); took < survey.ProvenAfter-time.Second || took > survey.ProvenAfter+5*time.Second {
 			c.Errorf("after %v", took)
 		}
 	})
@@ -175,7 +178,7 @@ func TestLeadershipMovesOnlyForLinksThatHaveHeld(t *testing.T) {
 				must(gateway.Call(c.Context(), unled))
 				return c.leader(shard) == c.machines["node-2"]
 			})
-			if took := time.Since(began); waits != (took > provenAfter*2/3) {
+			if took := time.Since(began); waits != (took > survey.ProvenAfter*2/3) {
 				c.Errorf("%s: the leadership moved after %v", fault, took)
 			}
 		})
@@ -184,11 +187,11 @@ func TestLeadershipMovesOnlyForLinksThatHaveHeld(t *testing.T) {
 
 func TestEvictedNodeRejoinsOnProbation(t *testing.T) {
 	withCluster(t, 4, newestLevel, func(c *cluster) {
-		isMember := func() bool { return servers(c.view().Members)["node-4"] != "" }
+		isMember := func() bool { return roster.Servers(c.view().Members)["node-4"] != "" }
 		c.stop("node-4")
-		c.await("node-4 is evicted", func() bool { return evicted(c.view().Members, "node-4") != "" && !isMember() })
+		c.await("node-4 is evicted", func() bool { return roster.Evicted(c.view().Members, "node-4") != "" && !isMember() })
 		c.start("node-4")
-		if err := c.exit("node-4"); !RestartsEmpty(err) {
+		if err := c.exit("node-4"); !admission.RestartsEmpty(err) {
 			c.Fatalf("the evicted node ends with %v", err)
 		}
 		c.machines["node-4"].logs = vfs.NewMem() // the Raft logs are in memory, so moving the data directory aside does not clear them
@@ -198,7 +201,7 @@ func TestEvictedNodeRejoinsOnProbation(t *testing.T) {
 			c.Errorf("the nodes' metrics are %v", got)
 		}
 
-		leader := c.leader(game.Coordinator).name
+		leader := c.leader(game.Coordinator).cfg.Name
 		c.stop(leader)
 		c.start(leader)
 		time.Sleep(3 * time.Second)
@@ -211,11 +214,11 @@ func TestEvictedNodeRejoinsOnProbation(t *testing.T) {
 func TestNodeWithASlowDiskLeadsNothing(t *testing.T) {
 	withCluster(t, 3, newestLevel, func(c *cluster) {
 		c.await("node-3 is slow, and on probation", func() bool {
-			c.machines["node-3"].slowDisk.last.Store(new(time.Now())) // a real stall holds a mutex, which stops simulated time
+			c.machines["node-3"].diskWatch.NoteStall() // a real stall holds a mutex, which stops simulated time
 			got := c.nodes(&linkpb.Nodes{})
 			return slices.Equal(got.Slow, []string{"node-3"}) && got.Probation["node-3"] == "slow disk"
 		})
-		time.Sleep(slowFor + 10*time.Second)
+		time.Sleep(14 * time.Second)
 		if got := c.nodes(&linkpb.Nodes{}); got.Slow != nil || got.Probation["node-3"] == "" || c.ledBy("node-3") != nil {
 			c.Errorf("the slow nodes are %v, %v are on probation, and node-3 leads %v", got.Slow, got.Probation, c.ledBy("node-3"))
 		}
@@ -246,7 +249,7 @@ func TestOperatorReplacesANode(t *testing.T) {
 
 		c.nodes(&linkpb.Nodes{Hold: new(true)})
 		c.start("node-4")
-		c.await("node-4 has joined", func() bool { return servers(c.view().Members)["node-4"] != "" })
+		c.await("node-4 has joined", func() bool { return roster.Servers(c.view().Members)["node-4"] != "" })
 		c.wantError(c.call(game.Coordinator, link.MethodNodes, &linkpb.Nodes{Drain: "node-9"}, new(linkpb.NodesReply)), `unknown node "node-9"`)
 		c.nodes(&linkpb.Nodes{Weigh: "node-3", Weight: 2})
 		if got := c.nodes(&linkpb.Nodes{Drain: "node-3", Successor: "node-4", DryRun: true}); isDraining(got.Members, "node-3") {
@@ -255,7 +258,7 @@ func TestOperatorReplacesANode(t *testing.T) {
 		replace := &linkpb.Nodes{Drain: "node-3", Successor: "node-4"}
 		c.nodes(replace)
 		c.nodes(&linkpb.Nodes{Hold: new(false)})
-		c.wantError(c.exit("node-3"), ErrLetGo.Error())
+		c.wantError(c.exit("node-3"), admission.ErrLetGo.Error())
 		var weights []string
 		for _, m := range c.nodes(replace).Members.Members { // repeating the command succeeds
 			weights = append(weights, fmt.Sprint(m.Name, ":", m.Weight))
@@ -276,7 +279,7 @@ func TestSurplusShardIsAnnouncedOnlyIfThePlannerCanRetireIt(t *testing.T) {
 			{Members: members, Hold: true}:                 "",
 			{Members: members, Silent: []string{"node-2"}}: "",
 		} {
-			if c.machines["node-1"].reportTransfers(out, surplus); out.Next != want {
+			if c.machines["node-1"].operations.reportTransfers(out, surplus); out.Next != want {
 				c.Errorf("the operator reads %v, want %q", out, want)
 			}
 		}

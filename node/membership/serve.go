@@ -2,42 +2,39 @@ package membership
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
-
-	"google.golang.org/protobuf/proto"
 
 	"teahouse/node/coordinator"
 	"teahouse/node/coordinator/state"
-	"teahouse/node/runtime/leader"
-	"teahouse/node/runtime/service"
-	"teahouse/node/shard"
+	"teahouse/node/membership/bootstrap"
+	"teahouse/node/membership/internal/notes"
+	"teahouse/node/membership/roster"
+	"teahouse/node/membership/survey"
+	"teahouse/pkg/base/phase"
+	"teahouse/pkg/base/retry"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/cluster/versions"
-	"teahouse/pkg/game"
-	"teahouse/pkg/process/tracing"
-	"teahouse/pkg/store"
 	"teahouse/registry"
 )
 
-// Replica is this node's replica of one shard.
-type Replica struct {
-	Shard *shard.Shard
-	Group *raftgroup.Group
-	stop  func() // stops the shard's goroutine, and waits for it
-
-	aligning atomic.Bool // its members are being changed
+// Tasks are what Serve runs besides its own loops. A task that fails stops the node.
+type Tasks struct {
+	Services  []func(context.Context) error // started before the node joins
+	Started   func()                        // called once Services have been started
+	AsMember  func(context.Context) error   // starts once the node is a member
+	Ready     func()                        // called once the node is registered
+	OnMembers func(*linkpb.Members)         // called with each new view
 }
 
-// Serve runs the node's Raft groups until a part fails, or until the context asked ends, which starts a graceful shutdown. RestartsEmpty
-// says whether the error calls for a restart.
+// Serve runs the node's Raft groups until a part fails, or until the context asked ends, which starts a graceful shutdown.
+// admission.RestartsEmpty says whether the error calls for a restart.
 func (n *Node) Serve(asked context.Context, reg registry.Registry, self registry.Instance, tasks Tasks) error {
-	return n.discard(n.serve(asked, reg, self, tasks))
+	return n.joiner.Discard(n.serve(asked, reg, self, tasks))
 }
 
 func (n *Node) serve(asked context.Context, reg registry.Registry, self registry.Instance, tasks Tasks) error {
@@ -65,69 +62,67 @@ func (n *Node) serve(asked context.Context, reg registry.Registry, self registry
 		}
 		return context.Cause(ctx)
 	}
-	newDisk := newcomer(n.birth, string(n.server), n.used)
-	n.gate.start(newDisk, !newDisk && !n.used)
-	restarted := self.Boot > 1 // also true for a copy of another node's data directory; see admission.go
+	newDisk := bootstrap.NewDisk(n.birth, string(n.cfg.Server), n.used)
+	n.gate.Start(newDisk, !newDisk && !n.used)
+	restarted := self.Boot > 1 // also true for a copy of another node's data directory; see admission.CopyCheck
 	if restarted {
 		run(n.port.Run) // answer probes already: two restarting nodes that have swapped addresses probe each other
-		s, err := n.awaitSole(starting, nodes, self.LinkAddr)
+		s, err := n.copyCheck.AwaitSole(starting, nodes, self.LinkAddr)
 		if err != nil {
 			return abort(err)
 		}
 		if s != nil {
-			n.learn(*s)
+			n.directory.Learn(*s)
 		}
 	}
-	run(func(ctx context.Context) error { return n.watch(ctx, nodes) })
-	run(n.balance)
-	run(n.watchDisk)
-	run(n.arrange)
-	run(n.awaitReplaced)
-	run(n.refuseEarlierCluster)
+	run(func(ctx context.Context) error { return n.directory.Watch(ctx, nodes) })
+	run(n.leaderships.Run)
+	onProbation := func() bool { return n.health.records.Has(n.cfg.Name) }
+	run(func(ctx context.Context) error { return n.diskWatch.Run(ctx, onProbation) })
+	run(n.planner.arrange)
+	run(n.joiner.AwaitReplaced)
+	run(n.joiner.RefuseEarlierCluster)
 	for _, service := range tasks.Services {
 		run(service)
 	}
 	tasks.Started()
 
-	n.stop.joined.Store(true)
+	n.stop.NoteJoin()
 	if newDisk {
-		if err := n.joinWithNewDisk(starting); err != nil {
+		if err := n.joiner.JoinWithNewDisk(starting); err != nil {
 			return abort(err)
 		}
 	}
 	if asked.Err() == nil {
-		n.log.Info("member of the cluster", "server", n.server)
+		n.cfg.Logger.Info("member of the cluster", "server", n.cfg.Server)
 	}
-	n.in.SetGroup(game.Coordinator, coordinatorGroup{n.coord, n})
-	if n.beginsWithReplica() {
-		err = n.startCoordinator()
-	}
+	err = n.keeper.Begin(n.roster.View())
 	if err == nil {
-		run(func(ctx context.Context) error { return n.follow(ctx, reg) })
+		run(func(ctx context.Context) error { return n.follow(ctx, reg, tasks.OnMembers) })
 		run(n.roster.Run)
 		run(n.surveys)
-		run(n.recordReturn)
-		run(n.applyZone)
-		run(n.declareStalls)
-		run(n.fenceWithdrawn)
-		run(n.watchContact)
-		run(n.release)
+		run(n.stop.RecordReturn)
+		run(n.joiner.ApplyZone)
+		run(n.planner.declareStalls)
+		run(n.planner.fenceWithdrawn)
+		run(n.surveyor.WatchContact)
+		run(n.keeper.Release)
 		run(func(ctx context.Context) error { return n.in.Serve(ctx, n.port) })
 		run(tasks.AsMember)
 		if !restarted {
 			run(n.port.Run)
-		} else if err := n.awaitAdmission(starting, self.LinkAddr); err != nil {
+		} else if err := n.copyCheck.AwaitAdmission(starting, self.LinkAddr); err != nil {
 			if asked.Err() != nil {
 				n.leave()
 			}
 			return abort(err)
 		}
-		if err := n.writeNote(addressFile, self.LinkAddr); err != nil { // a full disk must not keep the node down
-			n.log.Warn("cannot record this node's address in its data directory; check the disk", "error", err)
+		if err := notes.Dir(n.cfg.Data).Write(notes.Address, self.LinkAddr); err != nil { // a full disk must not keep the node down
+			n.cfg.Logger.Warn("cannot record this node's address in its data directory; check the disk", "error", err)
 		}
-		register := func() error { return n.registered.begin(ctx, reg, self) }
+		register := func() error { return n.entry.Register(ctx, reg, self) }
 		if err = register(); err == nil {
-			run(func(ctx context.Context) error { return n.keepMembership(ctx, register) })
+			run(func(ctx context.Context) error { return n.joiner.KeepMembership(ctx, register) })
 		}
 	}
 	if err != nil {
@@ -148,33 +143,37 @@ func (n *Node) serve(asked context.Context, reg registry.Registry, self registry
 	return nil
 }
 
-// watch follows the registry. The registry only provides the nodes' addresses; the member list decides which
-// nodes are members.
-func (n *Node) watch(ctx context.Context, nodes <-chan registry.Snapshot) error {
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case s, open := <-nodes:
-			if !open {
-				return nil
-			}
-			n.learn(s)
-		}
+// leave transfers this node's leaderships, and deregisters it. It stays a member.
+func (n *Node) leave() {
+	n.leaderships.Leave()
+	if !n.directory.Displaced() { // a displaced node's registry entry belongs to another process
+		n.entry.Deregister()
 	}
 }
 
-func (n *Node) learn(s registry.Snapshot) {
-	n.dial(func() { n.directory.learn(s) })
-	n.displaced.Store(displaced(s, n.name, n.server))
+// until returns a context that ends with ctx or with asked, whichever ends first.
+func until(ctx, asked context.Context) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	stop := context.AfterFunc(asked, func() { cancel(errLeft) })
+	return ctx, func() { stop(); cancel(nil) }
 }
 
-// dial applies a change to the directory, and updates the nodes that this one connects to.
-func (n *Node) dial(change func()) {
-	n.dialing.Lock()
-	defer n.dialing.Unlock()
-	change()
-	n.peers.SetTargets(n.directory.addresses())
+var errLeft = errors.New("the node was asked to leave")
+
+// surveys collects the members' reports while this node leads the coordinator or waits at the startup gate.
+func (n *Node) surveys(ctx context.Context) error {
+	for {
+		if v := n.View(); n.ServesCoordinator() || n.gate.Closed() != "" {
+			replies := n.surveyor.Ask(ctx, v, v.Members.GetMembers())
+			n.health.reported(survey.Reports(replies))
+			n.health.noteProblems(replies)
+			n.load.Surveyed(n.health.forLoad(v.Members, replies))
+			n.gate.Update(v, replies)
+		}
+		if !retry.Sleep(ctx, phase.Until(time.Now(), survey.Every)) {
+			return nil
+		}
+	}
 }
 
 // OnView passes a new view to the follow loop. It is called while an entry is being applied, so it must not block. The level is
@@ -186,9 +185,32 @@ func (n *Node) OnView(v coordinator.View) {
 	n.roster.Offer(v)
 }
 
+// OnMembers handles a member list from a link.
+func (n *Node) OnMembers(m *linkpb.Members) {
+	if level := state.Level(m); level >= versions.BaseLevel {
+		n.heardLevel(level)
+		n.roster.Heard(m)
+		n.in.SetMembers(m) // home nodes depend on it, even if this node cannot reach the coordinator
+	}
+	n.joiner.Heard(m)
+}
+
+// heardLevel handles the cluster's level in a member list from a link. That is needed because a node that does
+// not support the level gets no entries, and so does not learn it from its own log.
+func (n *Node) heardLevel(level uint32) {
+	for {
+		select {
+		case n.newLevel <- level:
+			return
+		case old := <-n.newLevel:
+			level = max(level, old)
+		}
+	}
+}
+
 // follow starts the replicas that the placement assigns to this node, and sends new member lists over the
 // links and to the cache of node addresses.
-func (n *Node) follow(ctx context.Context, reg registry.Registry) error {
+func (n *Node) follow(ctx context.Context, reg registry.Registry, onMembers func(*linkpb.Members)) error {
 	var running sync.WaitGroup
 	defer running.Wait()
 	ctx, cancel := context.WithCancel(ctx)
@@ -205,24 +227,22 @@ func (n *Node) follow(ctx context.Context, reg registry.Registry) error {
 				return err
 			}
 			n.raft.SetLevel(state.Level(v.Members))
-			n.mu.Lock()
-			n.view = v
-			n.mu.Unlock()
-			if err := n.retired(v.Members); err != nil {
+			n.keeper.SetView(v)
+			if err := n.joiner.Retired(v.Members); err != nil {
 				return err
 			}
-			upgraded := state.Level(v.Members) >= versions.BaseLevel // see upgrade.go
+			upgraded := state.Level(v.Members) >= versions.BaseLevel // see admission.Joiner.RefuseEarlierCluster
 			if upgraded {
 				n.in.SetMembers(v.Members)
 			}
-			n.cfg.OnMembers(v.Members)
-			n.dial(func() { n.directory.keep(v.Members) })
+			onMembers(v.Members)
+			n.directory.Keep(v.Members)
 			if cache, ok := reg.(interface{ SetMembers(names []string) }); ok {
-				cache.SetMembers(slices.Collect(maps.Keys(servers(v.Members))))
+				cache.SetMembers(slices.Collect(maps.Keys(roster.Servers(v.Members))))
 			}
 			n.transport.Revoke(link.Revoked(v.Members))
-			if v.KeptBy(n.name, false) { // a replica that runs but is no longer assigned here is deleted by release
-				if err := n.startCoordinator(); err != nil {
+			if v.KeptBy(n.cfg.Name, false) { // a replica that runs but is no longer assigned here is deleted by Release
+				if err := n.keeper.StartCoordinator(); err != nil {
 					return err
 				}
 			}
@@ -230,142 +250,10 @@ func (n *Node) follow(ctx context.Context, reg registry.Registry) error {
 				continue
 			}
 			for _, s := range v.Shards {
-				if err := n.startShard(ctx, &running, s); err != nil {
+				if err := n.keeper.StartShard(ctx, &running, s); err != nil {
 					return err
 				}
 			}
-		}
-	}
-}
-
-// startShard starts this node's replica of a shard, unless it has none or the replica runs already.
-func (n *Node) startShard(ctx context.Context, running *sync.WaitGroup, s coordinator.Shard) error {
-	n.keeping <- struct{}{}
-	defer func() { <-n.keeping }()
-	n.mu.Lock()
-	_, runs := n.shards[s.ID]
-	n.mu.Unlock()
-	if runs || !s.KeptBy(n.name, s.Arranging != 0 && n.onDisk(s.ID)) {
-		return nil
-	}
-	sh, err := n.cfg.NewShard(s.ID)
-	if err != nil {
-		return err
-	}
-	group, err := n.raft.Start(raftgroup.GroupConfig{
-		ID: raftgroup.GroupID(s.ID), Machine: sh, Bootstrap: n.first(s), After: n.birth.Log,
-		OnState: func(st raftgroup.State) { sh.OnState(st.Leading, st.Term) },
-	})
-	if err != nil {
-		return err
-	}
-	ctx, cancel := context.WithCancel(ctx)
-	ended := make(chan struct{})
-	running.Go(func() {
-		defer close(ended)
-		sh.Run(ctx, func(data []byte) leader.Future { return group.Propose(data) })
-	})
-	n.mu.Lock()
-	n.shards[s.ID] = &Replica{Shard: sh, Group: group, stop: func() { cancel(); <-ended }}
-	n.mu.Unlock()
-	n.in.SetGroup(s.ID, shardGroup{sh, n})
-	return nil
-}
-
-// first returns the initial members of a shard's group. Only those servers bootstrap it, and only on a disk that has no data of it;
-// all others wait to be added.
-func (n *Node) first(s coordinator.Shard) (members []raftgroup.Member) {
-	for _, server := range s.First {
-		if i := slices.IndexFunc(n.birth.Voters, func(s store.Server) bool { return s.Name == server }); i >= 0 {
-			server = n.birth.Voters[i].ID
-		}
-		members = append(members, raftgroup.Member{ID: raftgroup.ServerID(server), Voter: true})
-	}
-	return members
-}
-
-// Preferred returns the name of a shard's preferred leader, or "".
-func (n *Node) Preferred(id game.GroupID) string {
-	for _, s := range n.View().Shards {
-		if s.ID == id {
-			return s.Replicas[0]
-		}
-	}
-	return ""
-}
-
-// Call sends a request to a group's leader and decodes the answer.
-func (n *Node) Call(ctx context.Context, group game.GroupID, method string, table uint64, req, resp proto.Message) error {
-	return n.CallInOrder(ctx, group, method, table, req, resp, func() {})
-}
-
-// CallInOrder is Call for pipelined requests. It calls sent each time the request has been handed to a leader; see
-// remote.Peers.CallInOrder.
-func (n *Node) CallInOrder(ctx context.Context, group game.GroupID, method string, table uint64, req, resp proto.Message, sent func()) error {
-	payload, err := proto.Marshal(req)
-	if err != nil {
-		return err
-	}
-	r, err := n.peers.CallInOrder(ctx, group, &linkpb.Request{Method: method, Table: table, Group: uint32(group), Payload: payload, Trace: tracing.From(ctx)}, sent)
-	if err != nil {
-		return err
-	}
-	if err := service.Refusal(method, r); err != nil {
-		return err
-	}
-	return proto.Unmarshal(r.Payload, resp)
-}
-
-// serving records that this node has started, or stopped, to serve a group as its leader.
-func (n *Node) serving(group game.GroupID, leading bool) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if leading {
-		n.servingSince[group] = time.Now().UnixMicro()
-	} else {
-		delete(n.servingSince, group)
-	}
-}
-
-func (n *Node) View() coordinator.View {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return n.view
-}
-
-// Replicas returns this node's replicas of shards, by id.
-func (n *Node) Replicas() []*Replica {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	var all []*Replica
-	for _, id := range slices.Sorted(maps.Keys(n.shards)) {
-		all = append(all, n.shards[id])
-	}
-	return all
-}
-
-// Announce tells all peers, and this node's own callers, whether this node leads a group.
-func (n *Node) Announce(group game.GroupID, term uint64, leading bool) {
-	a := &linkpb.Announce{Group: uint32(group), Term: term, Withdrawn: !leading}
-	n.serving(group, leading)
-	n.peers.Announce(a)
-	n.in.Announce(a)
-}
-
-// LeadsCoordinator reports whether this node leads the coordinator, and in which term.
-func (n *Node) LeadsCoordinator() (term uint64, leading bool) {
-	group, ok := n.raft.Group(raftgroup.Coordinator)
-	if !ok || !n.Serves(group) {
-		return 0, false
-	}
-	return group.Status().Term, true
-}
-
-// PeerDied tells Raft that a node's process is dead, so that the groups it led need not wait for their timeouts.
-func (n *Node) PeerDied(name string) {
-	for _, m := range n.View().Members.GetMembers() {
-		if m.Name == name {
-			n.raft.PeerLost(raftgroup.ServerID(m.Server))
 		}
 	}
 }

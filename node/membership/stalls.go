@@ -41,32 +41,32 @@ func (before leaderless) check(v coordinator.View, leader func(game.GroupID) str
 }
 
 // declareStalls keeps the member list's stalled shards current while this node leads the coordinator.
-func (n *Node) declareStalls(ctx context.Context) error {
+func (p *planner) declareStalls(ctx context.Context) error {
 	var counts leaderless
 	step := func(ctx context.Context) error {
-		v := n.coord.View()
+		v := p.coord.View()
 		var stalled []uint32
-		counts, stalled = counts.check(v, n.peers.Leader)
+		counts, stalled = counts.check(v, p.peers.Leader)
 		if slices.Equal(stalled, v.Members.GetStalled()) {
 			return nil
 		}
-		err := logged(ctx, func(done func(*linkpb.Response)) { n.coord.SetStalled(stalled, done) })
+		err := logged(ctx, func(done func(*linkpb.Response)) { p.coord.SetStalled(stalled, done) })
 		if err == nil { // otherwise the next check repeats it
-			n.log.Info("new tables avoid the shards without a leader", "shards", stalled)
+			p.log.Info("new tables avoid the shards without a leader", "shards", stalled)
 		}
 		return err
 	}
-	return duty.Poll{Every: stallCheckEvery, Leads: n.ServesCoordinator, Step: step, Idle: func() { counts = nil }}.Run(ctx)
+	return duty.Poll{Every: stallCheckEvery, Leads: p.groups.ServesCoordinator, Step: step, Idle: func() { counts = nil }}.Run(ctx)
 }
 
 // fenceWithdrawn voids, in the database, the tables whose creation the coordinator has withdrawn from a stalled shard. The shard may
 // recover while the coordinator is down, and would then play such a table without its players.
-func (n *Node) fenceWithdrawn(ctx context.Context) error {
+func (p *planner) fenceWithdrawn(ctx context.Context) error {
 	fenced := make(map[uint64]bool)
 	step := func(ctx context.Context) error {
 		var tables []*linkpb.CreateTable
-		for _, shard := range n.coord.View().Members.GetStalled() {
-			tables = append(tables, n.coord.Withdrawn(game.GroupID(shard))...)
+		for _, shard := range p.coord.View().Members.GetStalled() {
+			tables = append(tables, p.coord.Withdrawn(game.GroupID(shard))...)
 		}
 		if len(tables) == 0 {
 			clear(fenced)
@@ -76,15 +76,15 @@ func (n *Node) fenceWithdrawn(ctx context.Context) error {
 				continue
 			}
 			within, cancel := context.WithTimeout(ctx, fenceWithin)
-			err := n.fence(within, n.birth.Cluster, game.TableID(t.Table), t.GetTimers().GetCorrespondence())
+			err := p.fence(within, p.cluster, game.TableID(t.Table), t.GetTimers().GetCorrespondence())
 			cancel()
 			if err != nil {
-				n.log.Debug("cannot fence a withdrawn table yet, will retry", "table", game.TableID(t.Table).String(), "error", err)
+				p.log.Debug("cannot fence a withdrawn table yet, will retry", "table", game.TableID(t.Table).String(), "error", err)
 				break
 			}
 			fenced[t.Table] = true
 		}
 		return nil
 	}
-	return duty.Poll{Every: stallCheckEvery, Leads: n.ServesCoordinator, Step: step, Idle: func() { clear(fenced) }}.Run(ctx)
+	return duty.Poll{Every: stallCheckEvery, Leads: p.groups.ServesCoordinator, Step: step, Idle: func() { clear(fenced) }}.Run(ctx)
 }

@@ -36,19 +36,19 @@ type NodeHealth struct {
 	Impaired  string `json:"impaired" metric:"said" help:"1 while the node leaves leaderships to others for lack of the database, game workers or an accepted token key, else 0. Only the coordinator's leader exports it."`
 }
 
-// Stats returns the cluster's health if this node leads the coordinator.
-func (n *Node) Stats() (s Stats) {
-	if !n.ServesCoordinator() {
+// stats returns the cluster's health if this node leads the coordinator.
+func (o *operations) stats() (s Stats) {
+	if !o.groups.ServesCoordinator() {
 		return s
 	}
-	plan, _ := n.coord.Planned()
-	s.Groups = n.health.groups(plan, link.Spared(n.coord.View().Members)...)
-	_, probation := n.health.troubled()
-	_, impairments := n.health.problems()
+	plan, _ := o.coord.Planned()
+	s.Groups = o.health.groups(plan, link.Spared(o.coord.View().Members)...)
+	_, probation := o.health.troubled()
+	_, impairments := o.health.problems()
 	for _, m := range plan.Members {
 		s.Nodes = append(s.Nodes, NodeHealth{m.Name, probation[m.Name], exportedImpairment(impairments[m.Name])})
 	}
-	gateways, level := n.contacts.GatewayLevels(), state.Level(n.coord.View().Members)
+	gateways, level := o.contacts.GatewayLevels(), state.Level(o.coord.View().Members)
 	for _, name := range slices.Sorted(maps.Keys(gateways)) {
 		s.Gateways = append(s.Gateways, GatewayHealth{name, gateways[name] < level})
 	}

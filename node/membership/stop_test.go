@@ -10,6 +10,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"teahouse/node/coordinator"
+	"teahouse/node/membership/admission"
+	"teahouse/node/membership/roster"
+	"teahouse/node/membership/survey"
 	problem "teahouse/pkg/admin/health"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/cluster/simnet"
@@ -23,7 +26,7 @@ func (c *cluster) term(names ...string) {
 		m := c.machines[name]
 		node, cancel, life := m.Node, m.cancel, m.life
 		m.stopping.Go(func() {
-			node.AwaitSpared(life, 4*time.Minute)
+			node.AwaitSafeStop(life, 4*time.Minute)
 			cancel()
 		})
 	}
@@ -62,11 +65,11 @@ func (c *cluster) settle() {
 		if m == nil || m.health.says(m.View().Members.GetNumber()) != "" {
 			return false
 		}
-		return m.View().Degraded(reportsOf(m.survey(c.Context(), m.View(), m.View().Members.GetMembers()))) == ""
+		return m.View().Degraded(survey.Reports(m.surveyor.Ask(c.Context(), m.View(), m.View().Members.GetMembers()))) == ""
 	})
 }
 
-func (c *cluster) isMember(name string) bool { return servers(c.view().Members)[name] != "" }
+func (c *cluster) isMember(name string) bool { return roster.Servers(c.view().Members)[name] != "" }
 
 func TestNodesStopTogether(t *testing.T) {
 	for name, test := range map[string]struct {
@@ -99,7 +102,7 @@ func TestRestartMovesNothing(t *testing.T) {
 	withCluster(t, 4, newestLevel, func(c *cluster) {
 		c.settle()
 		before := fmt.Sprint(c.view().Shards, c.view().Voters)
-		for _, name := range []string{c.leader(game.Coordinator).name, "node-4"} {
+		for _, name := range []string{c.leader(game.Coordinator).cfg.Name, "node-4"} {
 			c.term(name)
 			if took := c.awaitExit(name); took > time.Second {
 				c.Errorf("the stop of %s took %v", name, took)
@@ -124,12 +127,12 @@ func TestLastNodesStop(t *testing.T) {
 		c.term("node-1")
 		c.awaitExit("node-1")
 		c.term("node-2")
-		time.Sleep(longWaitAlone / 2)
-		if got := stopProblem(&c.machines["node-2"].stop); got != "" {
-			c.Errorf("a short wait is a problem: %s", got)
-		}
-		time.Sleep(longWaitAlone)
+		time.Sleep(5 * time.Second)
 		var seen problem.Conditions
+		if c.machines["node-2"].stop.Observe(&seen); len(seen) > 0 {
+			c.Errorf("a short wait is a problem: %v", seen)
+		}
+		time.Sleep(10 * time.Second)
 		c.machines["node-2"].Observe(&seen)
 		if got := fmt.Sprint(seen.Lasting()); !strings.Contains(got, "on node-1, which is unreachable, and too few nodes stay") {
 			c.Errorf("the problems are %s", got)
@@ -150,7 +153,7 @@ func TestLastNodesStop(t *testing.T) {
 		c.start("node-3")
 		c.await("there is a quorum", func() bool { return c.leader(game.Coordinator) != nil })
 		began := time.Now()
-		c.machines["node-2"].AwaitSpared(c.Context(), 8*time.Second)
+		c.machines["node-2"].AwaitSafeStop(c.Context(), 8*time.Second)
 		if took := time.Since(began); took.Round(time.Second) != 8*time.Second {
 			c.Errorf("it waits for %v", took)
 		}
@@ -190,25 +193,6 @@ func TestStoppedNodeIsMissedOnlyBelowThree(t *testing.T) {
 	}
 }
 
-func stopProblem(s *stop) string {
-	var c problem.Conditions
-	s.observe(&c)
-	if !c.Lasting().Has(problem.StopDelayed) {
-		return ""
-	}
-	return c[0].Text
-}
-
-func TestLongWaitIsAProblem(t *testing.T) {
-	for waited, want := range map[time.Duration]bool{longWaitAlone: false, longWait: true} {
-		var s stop
-		s.wait.Store(&wait{"shard 1 is catching up on b", time.Now().Add(-waited), time.Minute})
-		if got := stopProblem(&s); strings.Contains(got, "because shard 1 is catching up on b;") != want {
-			t.Errorf("after %v: %q", waited, got)
-		}
-	}
-}
-
 func TestStoppedNodeIsForgottenAndReturns(t *testing.T) {
 	withCluster(t, 4, newestLevel, func(c *cluster) {
 		m := c.machines["node-4"]
@@ -217,11 +201,11 @@ func TestStoppedNodeIsForgottenAndReturns(t *testing.T) {
 			c.term("node-4")
 			c.awaitExit("node-4")
 			if turn.forgotten {
-				c.await("node-4 is forgotten", func() bool { return forgotten(c.view().Members, "node-4") })
+				c.await("node-4 is forgotten", func() bool { return roster.Forgotten(c.view().Members, "node-4") })
 			}
 			if turn.emptyDisk {
 				m.dir = c.TempDir()
-			} else if c.start("node-4"); !RestartsEmpty(c.exit("node-4")) {
+			} else if c.start("node-4"); !admission.RestartsEmpty(c.exit("node-4")) {
 				c.Fatalf("%+v: it ends with %v", turn, m.err)
 			}
 			m.logs = vfs.NewMem()
@@ -240,11 +224,11 @@ func TestStoppedNodeIsForgottenAndReturns(t *testing.T) {
 func TestNodeStopsWhileItJoins(t *testing.T) {
 	withCluster(t, 3, newestLevel, func(c *cluster) {
 		c.start("node-4")
-		for !c.machines["node-4"].stop.joined.Load() {
+		for !c.machines["node-4"].started.Load() {
 			time.Sleep(time.Millisecond)
 		}
 		c.term("node-4")
 		c.awaitExit("node-4")
-		c.await("node-4 is forgotten", func() bool { return forgotten(c.view().Members, "node-4") })
+		c.await("node-4 is forgotten", func() bool { return roster.Forgotten(c.view().Members, "node-4") })
 	})
 }

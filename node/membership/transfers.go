@@ -1,29 +1,17 @@
 package membership
 
 import (
-	"context"
 	"fmt"
 	"slices"
 
 	"teahouse/node/coordinator/placement"
-	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
-	"teahouse/pkg/game"
 )
 
-// Transfer implements coordinator.Config.Transfer.
-func (n *Node) Transfer(ctx context.Context, shard game.GroupID, step *linkpb.Transfer, done func(*linkpb.TransferReply, error)) {
-	go func() { // ends with ctx
-		reply := new(linkpb.TransferReply)
-		err := n.Call(ctx, shard, link.MethodTransfer, 0, step, reply)
-		done(reply, err)
-	}()
-}
-
 // reportTransfers adds the progress of moving correspondence matches to out, whose other fields must already be set.
-func (n *Node) reportTransfers(out *linkpb.NodesReply, plan placement.Cluster) {
+func (o *operations) reportTransfers(out *linkpb.NodesReply, plan placement.Cluster) {
 	healthy := len(out.Silent)+len(out.Halted)+len(out.Slow)+len(out.Probation) == 0
-	switch left := n.coord.TransfersLeft(); {
+	switch left := o.coord.TransfersLeft(); {
 	case left > 0:
 		out.Transfers = describeTransfers(left)
 	case healthy && !out.Hold && hasSurplusMatches(plan):

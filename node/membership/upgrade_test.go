@@ -32,7 +32,7 @@ func TestEarlierReleaseCountsOnlyBelowTheBaseLevel(t *testing.T) {
 		stale := &linkpb.Members{Number: 1, Level: versions.BaseLevel - 1}
 		raised := c.machines["node-1"]
 		raised.OnMembers(stale)
-		time.Sleep(2 * levelWithin)
+		time.Sleep(4 * time.Second)
 		if err := raised.err; err != nil {
 			c.Errorf("at the base level: %v", err)
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"teahouse/node/membership/internal/notes"
 	problem "teahouse/pkg/admin/health"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
@@ -32,7 +33,7 @@ func TestZoneSettingTakesEffectAtEachStart(t *testing.T) {
 		m := c.machines["node-2"]
 		override := func(zone string) func() { return func() { c.setZone("node-2", zone) } }
 		asAfterAnUpgrade := func() {
-			if err := os.Remove(filepath.Join(m.dir, zoneFile)); err != nil {
+			if err := os.Remove(filepath.Join(m.dir, notes.Zone)); err != nil {
 				c.Fatal(err)
 			}
 		}

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// newcomerFor is how long after joining a member may be welcomed. It must get its replicas first.
+// newcomerFor is how long after joining a member may be given a running shard. It must get its replicas first.
 const newcomerFor = 5 * time.Minute
 
 // live returns the shard's tables that are not correspondence matches.
@@ -20,9 +20,9 @@ func (p *planner) playedOn(name string) (n int) {
 	return n
 }
 
-// welcome gives a newcomer a running shard, from a member that leads several. Its own shards are empty, and with long rounds they
+// leadOnNewcomer gives a newcomer a running shard, from a member that leads several. Its own shards are empty, and with long rounds they
 // would stay so until the others were busy enough to hand some over.
-func (p *planner) welcome() Step {
+func (p *planner) leadOnNewcomer() Step {
 	if !slices.ContainsFunc(p.Members, func(m Member) bool { return m.Newcomer }) {
 		return Step{}
 	}
@@ -46,7 +46,7 @@ func (p *planner) welcome() Step {
 	return Step{}
 }
 
-// isNewcomer returns Member.Newcomer. A member that has led tables is none, so it is welcomed at most once.
+// isNewcomer returns Member.Newcomer. A member that has led tables is none, so it gets a running shard at most once.
 func (h *Health) isNewcomer(m *history, p *planner) bool {
 	recent := m.first.After(h.began) && h.looked.Sub(m.first) < newcomerFor
 	m.hasLed = m.hasLed || recent && p.playedOn(m.Name) > 0

@@ -8,7 +8,7 @@
 // A node has failed if it does not work now. It is suspect if it works, but has failed recently or is much slower than its peers.
 // Otherwise it is healthy. All nodes apply the same order, so no leadership moves in a circle. testdata has the decisions by example.
 //
-// The package is pure. Only node/membership imports it.
+// The package is pure. Only node/membership and its part handover import it.
 package leadership
 
 import (
