@@ -74,11 +74,14 @@ func (n *node) newEnrollment() *enrollment.Service {
 // enrolling implements enrollment.Cluster.
 type enrolling struct{ n *node }
 
-func (e enrolling) Level() uint32                  { return e.n.clusterLevel() }
-func (e enrolling) Leads() bool                    { return e.n.member.ServesCoordinator() }
-func (e enrolling) Approved(name, key string) bool { return !e.n.coord.View().Manual }
-func (e enrolling) IsRevoked(serial string) bool   { return e.n.transport.IsRevoked(serial) }
-func (e enrolling) Audit(entry store.Deed)         { e.n.admin.Record(entry) }
+func (e enrolling) Level() uint32                { return e.n.clusterLevel() }
+func (e enrolling) Leads() bool                  { return e.n.member.ServesCoordinator() }
+func (e enrolling) IsRevoked(serial string) bool { return e.n.transport.IsRevoked(serial) }
+func (e enrolling) Audit(entry store.Deed)       { e.n.admin.Record(entry) }
+
+func (e enrolling) Approved(name, key string) bool {
+	return !e.n.coord.View().Manual || e.n.applicants.AskWithToken(name, key)
+}
 
 func (e enrolling) AskLeader(ctx context.Context, method string, req, reply proto.Message) error {
 	return e.n.member.Call(ctx, game.Coordinator, method, 0, req, reply)

@@ -121,6 +121,7 @@ type node struct {
 	creds       *peer.Credentials
 	issuer      *peer.Issuer // nil = this node gives no certificates to others
 	enrollment  *enrollment.Service
+	applicants  admission.Applicants
 	port        *peer.Port // the port that links and Raft share
 
 	catalog        catalog.Games

@@ -17,7 +17,7 @@ import (
 // serve runs the node until ctx ends or a part fails.
 func (n *node) serve(ctx context.Context, reg registry.Registry, self registry.Instance) error {
 	n.member.Attach(membership.Parts{
-		Raft: n.raft, Ingress: n.in, Peers: n.peers, Coordinator: n.coord, Roster: n.roster, Transport: n.transport, Port: n.port,
+		Raft: n.raft, Ingress: n.in, Peers: n.peers, Coordinator: n.coord, Roster: n.roster, Transport: n.transport, Port: n.port, Applicants: &n.applicants,
 		Work: n.pool, Lookups: n.lookup, Handlers: n.services.Handlers, Void: n.voidLost, CopiesObjects: n.copiesObjects,
 		Restorer: n.restorer, Fence: n.store.Matches.FenceTable, Describe: n.describe, CompareWork: n.compareWork, SecureObjects: n.secureObjects,
 		Load: n.load, Versions: n.versions, NewShard: n.newShard, KeepsObjects: n.keepsObjects, Waits: n.page.waits, Stores: n.stores,

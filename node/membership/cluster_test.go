@@ -22,6 +22,7 @@ import (
 	"teahouse/node/load"
 	"teahouse/node/membership/bootstrap"
 	"teahouse/node/membership/internal/membertest"
+	"teahouse/node/membership/admission"
 	"teahouse/node/membership/roster"
 	"teahouse/node/runtime/ingress"
 	"teahouse/node/runtime/leader"
@@ -156,6 +157,7 @@ func (c *cluster) run(ctx context.Context, m *machine) error {
 	links := link.Config{Transport: p.Transport, Contacts: contacts}
 	p.Peers = must(remote.New(remote.Config{Link: links, Local: n.Local, Members: n.OnMembers}))
 	defer p.Peers.Close()
+	p.Applicants = new(admission.Applicants)
 	p.Raft = must(raftgroup.Open(raftgroup.Config{Disk: n.cfg.Disk, Peers: transport.Addressed{Transport: p.Transport, Port: p.Port, Resolve: n.Resolve}}))
 	defer p.Raft.Close()
 	p.Raft.SetLevel(bootstrap.Level(birth))

@@ -138,6 +138,10 @@ func (o *operations) revokeCertificate(c service.Call[linkpb.Distrust]) {
 		reply(&linkpb.Response{Code: wirepb.Code_NOT_LEADER})
 		return
 	}
+	if issuer := o.transport.IssuerSerial(); issuer != "" && issuer == m.Certificate.GetSerial() {
+		reply(service.Refuse(wirepb.Code_BAD_REQUEST, "%s still uses this issuer; first give every node the new one, and restart it", o.name))
+		return
+	}
 	o.coord.Distrust(m.Certificate, func(r *linkpb.Response) {
 		if r.Code == wirepb.Code_OK {
 			o.log.Warn("certificate revoked", "serial", m.Certificate.GetSerial())

@@ -68,6 +68,7 @@ type Parts struct {
 	Work, Lookups *workers.Pool
 	Restorer      *restore.Restorer
 	Load          Load
+	Applicants    *admission.Applicants
 	Handlers      service.Methods // take precedence over the handlers of the coordinator and the shards
 	NewShard      func(game.GroupID) (*shard.Shard, error)
 	Waits         func(what string) // reports what the start waits for
@@ -187,7 +188,7 @@ func (n *Node) Attach(p Parts) {
 		Name: name, Zone: n.cfg.Zone, Server: server, Data: data, Disk: n.cfg.Disk, Used: n.used, Versions: p.Versions,
 		Groups: n.Groups, Raft: p.Raft, Roster: p.Roster, Directory: n.directory, Logger: log,
 	})
-	n.admitter = admission.NewAdmitter(admission.AdmitterConfig{Raft: p.Raft, Coordinator: p.Coordinator, Attendance: n.attendance})
+	n.admitter = admission.NewAdmitter(admission.AdmitterConfig{Raft: p.Raft, Coordinator: p.Coordinator, Attendance: n.attendance, Applicants: p.Applicants})
 	n.leaderships = handover.New(handover.Config{
 		Name: name, Server: server, Groups: n.Groups, Raft: p.Raft, Ingress: p.Ingress, Peers: p.Peers, Transport: p.Transport,
 		Contacts: n.contacts, Contact: &n.contact, DiskWatch: n.diskWatch, Probation: &n.health.records,
@@ -217,7 +218,7 @@ func (n *Node) Attach(p Parts) {
 		name: name, cluster: n.birth.Cluster, levels: n.cfg.Levels, giveUpAfter: n.cfg.GiveUpAfter, groups: n.Groups, raft: p.Raft,
 		peers: p.Peers, coord: p.Coordinator, contacts: n.contacts, attendance: n.attendance, admitter: n.admitter, planner: n.planner,
 		health: &n.health, load: p.Load, restorer: p.Restorer, pool: p.Work, lookup: p.Lookups,
-		stores: p.Stores, traffic: p.Traffic, void: p.Void, log: log,
+		transport: p.Transport, stores: p.Stores, traffic: p.Traffic, void: p.Void, log: log,
 	}
 	n.methods = n.bindMethods()
 }

@@ -23,6 +23,7 @@ import (
 	problem "teahouse/pkg/admin/health"
 	"teahouse/pkg/cluster/link"
 	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/cluster/raftgroup"
 	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
@@ -41,6 +42,7 @@ type operations struct {
 	contacts      *link.Contacts
 	attendance    *hosting.Attendance
 	admitter      *admission.Admitter
+	transport     *peer.Transport
 	planner       *planner
 	health        *health
 	load          Load
@@ -268,7 +270,7 @@ func (o *operations) refuseOverride(m *linkpb.Nodes, members *linkpb.Members) (w
 		}
 	}
 	if m.Voters == nil && m.Zone == nil && m.Retire == 0 && m.Manual == nil {
-		if m.Admit != "" && o.admitter.Applicants.Find(m.Admit) == nil && roster.Servers(members)[m.Admit] == "" {
+		if m.Admit != "" && !o.admitter.Applicants.Has(m.Admit) && roster.Servers(members)[m.Admit] == "" {
 			return wirepb.Code_NOT_FOUND, m.Admit + " is not waiting to join; admin joins lists the nodes that are"
 		}
 		return wirepb.Code_OK, ""

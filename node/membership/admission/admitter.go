@@ -5,8 +5,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"sync"
-	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -26,16 +24,19 @@ type AdmitterConfig struct {
 	Raft        *raftgroup.Host
 	Coordinator *coordinator.Coordinator
 	Attendance  *hosting.Attendance
+	Applicants  *Applicants
 }
 
 // Admitter answers the requests to join while this node leads the coordinator, and holds those that need an operator's approval.
 type Admitter struct {
 	cfg        AdmitterConfig
-	Applicants Applicants
+	Applicants *Applicants
 }
 
-// NewAdmitter returns an Admitter without applicants.
-func NewAdmitter(cfg AdmitterConfig) *Admitter { return &Admitter{cfg: cfg} }
+// NewAdmitter returns an Admitter.
+func NewAdmitter(cfg AdmitterConfig) *Admitter {
+	return &Admitter{cfg: cfg, Applicants: cfg.Applicants}
+}
 
 // HandleJoin handles cluster.join.
 func (a *Admitter) HandleJoin(from string, req *linkpb.Request, reply service.Reply) {
@@ -63,11 +64,12 @@ func (a *Admitter) refuseJoin(from string, req *linkpb.Request) *linkpb.Response
 	if !st.Leading {
 		return &linkpb.Response{Code: wirepb.Code_NOT_LEADER}
 	}
-	if v := a.cfg.Coordinator.View(); v.Manual && m.Fresh && roster.Servers(v.Members)[m.Name] == "" && !roster.Forgotten(v.Members, m.Name) {
-		a.Applicants.note(m)
+	v := a.cfg.Coordinator.View()
+	isNew := m.Fresh && roster.Servers(v.Members)[m.Name] == "" && !roster.Forgotten(v.Members, m.Name)
+	if v.Manual && isNew && !a.Applicants.askToJoin(m) {
 		return &linkpb.Response{Code: wirepb.Code_UNAVAILABLE, Detail: "new nodes need an operator's approval: admin admit " + m.Name}
 	}
-	present := roster.Servers(a.cfg.Coordinator.View().Members)[m.Name]
+	present := roster.Servers(v.Members)[m.Name]
 	if m.Rejoin && present != "" && present != raftgroup.ServerID(m.Server) {
 		return &linkpb.Response{Code: wirepb.Code_SUPERSEDED, Detail: "another node has taken the name " + m.Name}
 	}
@@ -125,8 +127,8 @@ func lost(st raftgroup.Status, present, asks raftgroup.ServerID) bool {
 
 // Approve approves a node that is waiting to join. It proposes the node's stored request, so that its next attempt finds it a member.
 func (a *Admitter) Approve(name string, done func(*linkpb.Response)) {
-	join := a.Applicants.Find(name)
-	if join == nil { // it is a member already
+	join := a.Applicants.approve(name)
+	if join == nil { // it is a member already, or has yet to get its certificate
 		done(&linkpb.Response{})
 		return
 	}
@@ -137,59 +139,4 @@ func (a *Admitter) Approve(name string, done func(*linkpb.Response)) {
 	}
 	req := &linkpb.Request{Method: link.MethodJoin, Payload: payload}
 	a.cfg.Coordinator.Handle(name, req, a.explainJoin(req, done))
-}
-
-const (
-	// maxApplicants limits the remembered nodes. Each of them has a certificate of the cluster.
-	maxApplicants = 100
-	// asksWithin is how long a node is remembered after its last request. Nodes repeat theirs at least every two seconds.
-	asksWithin = 10 * time.Second
-)
-
-// Applicants are the nodes that have asked this node, as the coordinator's leader, to join, and that need an operator's approval.
-// At maxApplicants, the one with the oldest request is dropped until it asks again. The zero value is ready to use.
-type Applicants struct {
-	mu    sync.Mutex
-	joins map[string]applicant // by name
-}
-
-type applicant struct {
-	join *linkpb.Join
-	at   time.Time
-}
-
-func (a *Applicants) note(join *linkpb.Join) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	now := time.Now()
-	maps.DeleteFunc(a.joins, func(_ string, old applicant) bool { return now.Sub(old.at) > asksWithin })
-	if a.joins == nil {
-		a.joins = make(map[string]applicant)
-	}
-	if _, known := a.joins[join.Name]; !known && len(a.joins) >= maxApplicants {
-		delete(a.joins, slices.MinFunc(slices.Collect(maps.Keys(a.joins)), func(x, y string) int { return a.joins[x].at.Compare(a.joins[y].at) }))
-	}
-	a.joins[join.Name] = applicant{join, now}
-}
-
-// Find returns a node's join request, or nil.
-func (a *Applicants) Find(name string) *linkpb.Join {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if found, ok := a.joins[name]; ok && time.Since(found.at) <= asksWithin {
-		return found.join
-	}
-	return nil
-}
-
-// All lists the applicants that are not members yet, by name.
-func (a *Applicants) All(members *linkpb.Members) (list []*linkpb.Applicant) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	for _, name := range slices.Sorted(maps.Keys(a.joins)) {
-		if found := a.joins[name]; time.Since(found.at) <= asksWithin && roster.Servers(members)[name] == "" {
-			list = append(list, &linkpb.Applicant{Name: name, Server: found.join.Server, Zone: found.join.Zone})
-		}
-	}
-	return list
 }

@@ -76,7 +76,7 @@ func admissionCommand(t *target) *cobra.Command {
 		Use: "admission open|manual", Short: "Set whether new nodes join automatically", ValidArgs: []string{"open", "manual"},
 		Args: cobra.MatchAll(cobra.ExactArgs(1), cobra.OnlyValidArgs),
 		Long: `With "open", the default, any node with a cluster certificate and a new name joins when it starts. With "manual", it waits for
-"admit". A returning member needs no approval, even with a new disk.`,
+"admit". A returning member needs no approval, even with a new disk, unless it joins with a token again.`,
 	}, func(args []string) (*linkpb.Nodes, error) {
 		return &linkpb.Nodes{Manual: new(args[0] == "manual")}, nil
 	})
@@ -102,7 +102,7 @@ func joinsCommand(t *target) *cobra.Command {
 			fmt.Fprintln(w, "node\tzone\tdisk")
 		}
 		for _, j := range n.Joins {
-			fmt.Fprintf(w, "%s\t%s\t%s\n", j.Name, cmp.Or(j.Zone, "-"), j.Server)
+			fmt.Fprintf(w, "%s\t%s\t%s\n", j.Name, cmp.Or(j.Zone, "-"), cmp.Or(j.Server, "none yet; it has shown a token"))
 		}
 	})
 }

@@ -34,6 +34,14 @@ func (t *Transport) Revoke(serials []string) {
 	}
 }
 
+// IssuerSerial returns the serial number of the Issuer of this process's certificate, or "" if it has none.
+func (t *Transport) IssuerSerial() string {
+	if c := t.cfg.Credentials; c != nil && c.Issued() {
+		return serialOf(c.current().chain[1])
+	}
+	return ""
+}
+
 // IsRevoked reports whether the last call of Revoke has named this serial number.
 func (t *Transport) IsRevoked(serial string) bool { return t.live.isRevoked(Peer{Serial: serial}) }
 
