@@ -159,7 +159,7 @@ func runAdmin(t *testing.T, args string) string {
 
 func awaitAdmin(t *testing.T, args, want string) {
 	t.Helper()
-	for deadline := time.Now().Add(2 * time.Minute); ; time.Sleep(100 * time.Millisecond) {
+	for deadline := time.Now().Add(time.Minute); ; time.Sleep(100 * time.Millisecond) {
 		got := runAdmin(t, args)
 		if regexp.MustCompile(want).MatchString(got) {
 			return
@@ -191,7 +191,8 @@ func TestClusterFromTokens(t *testing.T) {
 		}
 	}
 
-	awaitAdmin(t, "admission manual", "manual|approval")
+	runAdmin(t, "admission manual")
+	awaitAdmin(t, "joins", "need approval")
 	second := startNode(t, join+"--data b --name second")
 	awaitAdmin(t, "joins", "second")
 	if enroll.Keys("b/keys").HasIssuer() {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"teahouse/node/host"
 	"teahouse/node/storage/backup"
@@ -66,7 +67,7 @@ func TestRestoreCommand(t *testing.T) {
 		{interrupted, data, "--replace", "interrupted; run the command again", true},
 	} {
 		var out strings.Builder
-		cmd := restoreCommand(new(process.Process), &joining{cfg: &host.Config{Database: dsn, Data: c.data}})
+		cmd := restoreCommand(new(process.Process), parsed(t, "--db "+dsn+" --data "+c.data))
 		cmd.SilenceUsage = true
 		cmd.SetOut(&out)
 		cmd.SetErr(&out)
@@ -89,7 +90,7 @@ func TestRestoreLeavesTheDatabaseInTheDataDirectory(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		cmd := restoreCommand(new(process.Process), &host.Config{Database: strings.Replace(dsn, "DATA", data, 1), Data: data})
+		cmd := restoreCommand(new(process.Process), &joining{cfg: &host.Config{Database: strings.Replace(dsn, "DATA", data, 1), Data: data}, flags: new(pflag.FlagSet)})
 		cmd.SetOut(t.Output())
 		cmd.SetArgs([]string{"--only=data", "--replace"})
 		if err := cmd.ExecuteContext(t.Context()); err != nil {
