@@ -107,6 +107,19 @@ func TestDerivedAddress(t *testing.T) {
 	}
 }
 
+func TestStopWhileThereIsNoRoute(t *testing.T) {
+	newMachine(t)
+	if _, err := prepared(t.Context(), t, "--init --db sqlite:db"); err != nil {
+		t.Fatal(err)
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
+	defer cancel()
+	cfg, err := prepared(ctx, t, "--db mysql:u@tcp(127.0.0.1:99999)/t") // no route has such a port
+	if err != nil || ctx.Err() == nil || cfg.LinkListen != "127.0.0.1:0" {
+		t.Errorf("it has not waited, and listens at %s: %v", cfg.LinkListen, err)
+	}
+}
+
 func TestNodeWithCertificateKeepsItsName(t *testing.T) {
 	newMachine(t)
 	keys := enroll.Keys("data/keys")

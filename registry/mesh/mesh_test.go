@@ -177,6 +177,12 @@ func TestSeedsUniteStrangers(t *testing.T) {
 		n1, g1 := c.start("n1", own, later), c.start("g1", later)
 		c.after(time.Minute, "n1", n1)
 		c.after(0, "", g1)
+		c.must(n1.registration.Close(c.Context()))
+		if n1.Stats().Problem == "" {
+			c.Error("a node that has neither registered nor met another takes the cluster for empty")
+		}
+		_, err := n1.Register(c.Context(), n1.self)
+		c.must(err)
 		n2 := c.start("n2")
 		c.after(seedEvery+2*dialEvery, "g1 n1 n2", n1, n2, g1)
 	})
