@@ -31,7 +31,7 @@ func awaitDatabase[T any](ctx context.Context, log *slog.Logger, step func() (T,
 			return result, err
 		}
 		if !warned {
-			log.Warn("waiting for the database; is it running, and is --db right?", "error", err)
+			log.Warn("waiting for the database; is it running, and is --db right? A node without that flag has the cluster's, which admin settings changes", "error", err)
 		}
 		select {
 		case <-ctx.Done():
@@ -41,9 +41,19 @@ func awaitDatabase[T any](ctx context.Context, log *slog.Logger, step func() (T,
 	}
 }
 
-func (n *node) openStore(ctx context.Context) (*gormstore.Store, error) {
-	n.page.waits("waiting for the database")
+// refetchEvery is how often a node that waits for its database asks whether an operator has corrected the cluster's settings.
+const refetchEvery = 5 * time.Second
+
+func (s *startup) openStore(ctx context.Context) (*gormstore.Store, error) {
+	n, fetched := s.node, time.Now()
 	return awaitDatabase(ctx, n.log, func() (*gormstore.Store, error) {
+		if time.Since(fetched) >= refetchEvery {
+			if err := s.fetchSettings(ctx); err != nil {
+				return nil, err
+			}
+			fetched = time.Now()
+		}
+		n.page.waits("waiting for the database")
 		return gormstore.Open(ctx, gormstore.Config{
 			DSN: n.cfg.Database, Pool: n.cfg.Pool, TimeZone: n.cfg.timeZone, Packed: n.packed, Driver: n.cfg.Machine.Database, Logger: n.cfg.Logger,
 			Inventory: func(name string) *game.Inventory { return inventory.Declared(n.games[name]) },

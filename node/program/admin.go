@@ -28,7 +28,7 @@ func adminCommand(j *joining) *cobra.Command {
 		var err error
 		registry.Credentials, err = peer.Load(j.cfg.Keys.Operator(), nil)
 		if errors.Is(err, fs.ErrNotExist) {
-			return nil, fmt.Errorf("no cluster specified, and %s has no operator's certificate. On the machine that was started with --init, give its --data. "+
+			return nil, fmt.Errorf("no cluster specified, and %s has no operator's certificate. On the machine that was started with --init, give its --data and --keys, if it has those flags. "+
 				"Elsewhere, give --keys with a copy of its keys and --join, or --server HOST:PORT with a gateway's admin listener (gateway --admin)", j.cfg.Keys)
 		}
 		if err != nil {

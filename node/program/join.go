@@ -192,7 +192,7 @@ func (j *joining) deriveAddress(ctx context.Context) error {
 	}
 	if address.Loopback(net.JoinHostPort(own, connect.LinkPort)) {
 		cfg.Logger.Warn("other machines cannot join this node, because it reaches its database over loopback or a file; to change that, " +
-			"name a MySQL or MariaDB server by an address that they can reach too")
+			"name a MySQL or MariaDB server by an address that they can reach too, run admin settings set db file:FILE, and restart this node")
 	}
 	return nil
 }

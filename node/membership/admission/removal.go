@@ -19,7 +19,7 @@ const rejoinedFor = 5 * time.Minute
 // The errors that stop a node because its data directory no longer belongs to a member of the cluster.
 var (
 	// ErrLetGo stops a node that is decommissioned while it runs.
-	ErrLetGo = errors.New("the node was decommissioned and hosts no replicas; to add it again, start it with an empty data directory")
+	ErrLetGo = errors.New("the node was decommissioned and hosts no replicas; to add it again, start it with an empty data directory; if it was started with --init, save its keys first")
 	// ErrRemoved stops a node that was removed before it started.
 	ErrRemoved = errors.New("the node was removed from the cluster and does not rejoin by itself; to add it again, start it with an empty data directory")
 

@@ -2,9 +2,14 @@ package enrollment
 
 import (
 	"context"
+	"crypto"
+	"crypto/ecdsa"
 	"crypto/ed25519"
+	"crypto/elliptic"
+	"crypto/rand"
 	"crypto/tls"
 	"crypto/x509"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -547,5 +552,65 @@ func TestOperatorsManageTokens(t *testing.T) {
 		c.first.cfg.Issuer = nil
 		_, err = c.manage(&linkpb.JoinTokens{Create: peer.RoleNode})
 		c.fails(err, "has no issuer.pem")
+	})
+}
+
+func TestStrangersGetNothing(t *testing.T) {
+	run(t, func(c *cluster) {
+		ecdsaKey, _ := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
+		_, key, _ := ed25519.GenerateKey(nil)
+		request := func(name string) string {
+			text, _ := json.Marshal(enroll.Request{Token: c.tokenText(peer.RoleGateway), Name: name, Now: time.Now()})
+			return string(text)
+		}
+		for name, test := range map[string]struct {
+			key         crypto.Signer
+			sends, gets string
+		}{
+			"silence":         {key, "", ""},
+			"junk":            {key, "GET / HTTP/1.1\r\n", ""},
+			"too much":        {key, request(strings.Repeat("x", 5000)), ""},
+			"another key":     {ecdsaKey, request("g"), "not an Ed25519 key"},
+			"an invalid name": {key, request("a\nb"), "want 1 to 128 characters"},
+		} {
+			der, err := x509.CreateCertificate(rand.Reader, new(x509.Certificate), new(x509.Certificate), test.key.Public(), test.key)
+			c.must(err)
+			nc, err := c.net.Start(name).Dial(c.Context(), c.first.addr)
+			c.must(err)
+			conn := tls.Client(nc, &tls.Config{
+				InsecureSkipVerify: true, NextProtos: []string{peer.EnrollProtocol}, Certificates: []tls.Certificate{{Certificate: [][]byte{der}, PrivateKey: test.key}},
+			})
+			began := time.Now()
+			io.WriteString(conn, test.sends)
+			got, _ := io.ReadAll(conn)
+			conn.Close()
+			if !strings.Contains(string(got), test.gets) || test.gets == "" && len(got) > 0 || strings.Contains(string(got), "Grant") || time.Since(began) > requestTimeout+time.Second {
+				c.Errorf("%s: got %s after %v", name, got, time.Since(began))
+			}
+		}
+		if len(c.audit) > 0 || strings.Count(c.log.String(), "refused a certificate") != 2 {
+			c.Errorf("audit %+v, log:\n%s", c.audit, &c.log)
+		}
+	})
+}
+
+func TestOneNodesRefusalDoesNotEndAJoin(t *testing.T) {
+	run(t, func(c *cluster) {
+		creds, err := c.first.cfg.Issuer.Credentials(peer.RoleNode, "skewed", nil)
+		c.must(err)
+		skewed := c.listen("skewed", creds, &peer.Entrance{Credentials: creds, Serve: func(_ context.Context, conn *tls.Conn) {
+			enroll.ReadRequest(conn)
+			json.NewEncoder(conn).Encode(refuseHere("a wrong clock"))
+		}})
+		c.addresses = []string{skewed.addr}
+		c.fails(c.join(c.machine(peer.RoleNode)), skewed.addr+" refuses: a wrong clock")
+		c.addresses = append(c.addresses, c.first.addr)
+		for range 8 {
+			c.must(c.join(c.machine(peer.RoleNode)))
+		}
+
+		// The cluster's own refusal is final, although another address has yet to answer.
+		c.addresses, c.tokens = []string{c.net.Start("empty").Addr(7701), c.first.addr}, nil
+		c.fails(c.join(c.machine(peer.RoleNode)), "does not know this token")
 	})
 }

@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"fmt"
+	"strings"
 	"text/tabwriter"
 	"time"
 
@@ -36,7 +37,8 @@ func auditCommand(t *target) *cobra.Command {
 			w := tabwriter.NewWriter(cmd.OutOrStdout(), 0, 8, 2, ' ', 0)
 			fmt.Fprintln(w, "entry\ttime\toperator\tfrom\taction\toutcome")
 			for _, d := range deeds {
-				fmt.Fprintf(w, "%d\t%s\t%s\t%s\t%s\t%s\n", d.ID, d.At.Format(time.DateTime), inert(d.Who), inert(cmp.Or(d.From, "-")), inert(d.What), inert(d.Outcome))
+				outcome := strings.TrimSuffix(d.Outcome+": "+d.Detail, ": ")
+				fmt.Fprintf(w, "%d\t%s\t%s\t%s\t%s\t%s\n", d.ID, d.At.Format(time.DateTime), inert(d.Who), inert(cmp.Or(d.From, "-")), inert(d.What), inert(outcome))
 			}
 			return w.Flush()
 		},

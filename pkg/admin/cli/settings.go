@@ -24,8 +24,8 @@ func settingsCommand(t *target) *cobra.Command {
 		Long: `Shows the nodes' flags that belong to the cluster, without their secrets. "set" changes one for all nodes, or in the form
 NAME=VALUE several at once. "reset" returns to the default. The files that a value names are read here.
 
-Each node checks that it could start with the result, or nothing changes. The new content of a file applies at once. The output
-names the nodes that need a restart for anything else, and those whose own flag wins.`,
+Each node checks that it could start with the result, or nothing changes. New content for a file that is already in use applies
+at once. The output names the nodes that need a restart for anything else, and those whose own flag wins.`,
 		Example: "  admin settings set hidden-words words.txt\n  admin settings set oidc-issuer=https://id.example oidc-client-id=teahouse\n  admin settings reset watch-delay",
 		Args: func(_ *cobra.Command, args []string) error {
 			_, err := typedSettings(args)
@@ -77,7 +77,7 @@ func typedSettings(args []string) (typed []*linkpb.Setting, err error) {
 		typed[i].Values = append(typed[i].Values, values...)
 	}
 	switch {
-	case len(args) == 0:
+	case len(args) == 0, len(args) == 1 && args[0] == "show":
 	case len(args) > 1 && args[0] == "reset":
 		for _, name := range args[1:] {
 			add(name)

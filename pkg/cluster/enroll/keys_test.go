@@ -2,6 +2,7 @@ package enroll
 
 import (
 	"bytes"
+	"crypto/ed25519"
 	"fmt"
 	"log/slog"
 	"os"
@@ -85,4 +86,47 @@ func FuzzParseToken(f *testing.F) {
 			t.Errorf("%q is read as %q", text, token.Text())
 		}
 	})
+}
+
+func TestGatewaySettings(t *testing.T) {
+	keys := newKeys(t)
+	if s, err := keys.GatewaySettings(); s != (Settings{}) || err != nil {
+		t.Errorf("before a join: %+v, %v", s, err)
+	}
+	must(t, keys.write(file{keys.path(settingsFile), []byte(`{"Registry":"consul:8500"}`)}))
+	if s, err := keys.GatewaySettings(); s != (Settings{Registry: "consul:8500"}) || err != nil {
+		t.Errorf("without a registry's token: %+v, %v", s, err)
+	}
+	must(t, keys.write(file{keys.path(settingsFile), []byte(`{`)}))
+	if _, err := keys.GatewaySettings(); err == nil || !strings.Contains(err.Error(), settingsFile) {
+		t.Errorf("a damaged file: %v", err)
+	}
+}
+
+func TestKeysOfANodeThatHasJoined(t *testing.T) {
+	keys := newKeys(t)
+	must(t, os.Remove(keys.Token(peer.RoleNode)))
+	if tokens, err := keys.Tokens(); len(tokens) != 1 || err != nil {
+		t.Errorf("with one token: %v, %v", tokens, err)
+	}
+	t.Chdir(string(keys))
+	if !keys.HasIssuer() || Keys("").HasIssuer() || keys.HasCertificate() {
+		t.Error("it mistakes what the directory has")
+	}
+	p := Process{Role: peer.RoleNode, Data: filepath.Join(t.TempDir(), "data")}
+	first, err := p.SettleName()
+	must(t, err)
+	p.Name = first
+	if again, err := p.SettleName(); again != first || err != nil || !keySuffix.MatchString(first) {
+		t.Errorf("the name %s has become %s: %v", first, again, err)
+	}
+}
+
+func TestOnlyItsKeyGetsADerivedName(t *testing.T) {
+	own, _, _ := ed25519.GenerateKey(nil)
+	other, _, _ := ed25519.GenerateKey(nil)
+	name, err := Process{Role: peer.RoleGateway}.newName(own)
+	if err != nil || IsAnothersName(name, own) || !IsAnothersName(name, other) || IsAnothersName("gateway-production", other) {
+		t.Errorf("%s, %v", name, err)
+	}
 }

@@ -9,6 +9,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
+	"log/slog"
 	"net"
 	"slices"
 	"strings"
@@ -163,8 +165,16 @@ func TestRevokedIssuerOrKey(t *testing.T) {
 		}
 		conn.Close()
 	}
-	if serial, _ := Revocation(root.cert); serial != "" {
-		t.Error("the root can be revoked")
+	byHand := leafOf(t, root, RoleNode)
+	if serial, until := Revocation(byHand); serial != byHand.SerialNumber.Text(16) || until != byHand.NotAfter {
+		t.Errorf("a certificate from the root is revoked as %s until %v", serial, until)
+	}
+	for name, c := range map[string]*x509.Certificate{
+		"the root": root.cert, "a CA with a process's name": {IsCA: true, URIs: byHand.URIs}, "a web server's certificate": {SerialNumber: byHand.SerialNumber},
+	} {
+		if serial, _ := Revocation(c); serial != "" {
+			t.Errorf("%s can be revoked", name)
+		}
 	}
 }
 
@@ -194,12 +204,59 @@ func TestIssuedCredentialsRenewThemselves(t *testing.T) {
 		if transport(t, Config{Credentials: a}).CertificateStatus().Fault == nil {
 			t.Error("an expired issuer is no fault")
 		}
+		attempts := 0
+		a.issue = func() (*material, error) { attempts++; return nil, io.EOF }
+		for range 100 {
+			time.Sleep(lookEvery / 10)
+			a.Self()
+		}
+		if _, err := i.Credentials(RoleNode, "a", nil); attempts != 10 || err == nil {
+			t.Errorf("%d renewals in ten seconds; new credentials: %v", attempts, err)
+		}
 	})
+}
+
+func TestRenewalIsDueAfterTheClockGoesBack(t *testing.T) {
+	leaf := issued(t, issuerOf(t, authority(t, "c")), RoleNode, "a").Credentials.current().chain[0]
+	if RenewalDue(leaf, time.Now().Add(-backdated/2)) || !RenewalDue(leaf, time.Now().Add(-2*backdated)) {
+		t.Error("it is not due exactly when the certificate has become invalid")
+	}
+}
+
+func TestShortLifeIsNoCauseForAWarning(t *testing.T) {
+	root := authority(t, "c")
+	i, dir := issuerOf(t, root), t.TempDir()
+	public, key, _ := ed25519.GenerateKey(nil)
+	cert, _ := i.Certify(RoleGateway, "g", public)
+	if err := (Bundle{cert, EncodeKey(key), i.Roots()}).Write(dir); err != nil {
+		t.Fatal(err)
+	}
+	var log strings.Builder
+	creds, err := Load(dir, slog.New(slog.NewTextHandler(&log, nil)))
+	if err != nil || !creds.Issued() || log.Len() > 0 {
+		t.Errorf("%v, %s", err, &log)
+	}
+	if who, err := i.Signed(creds.current().chain[0]); err != nil || who != creds.Self() || Claimed(root.cert) != (Identity{}) {
+		t.Errorf("signed for %v, %v", who, err)
+	}
+	chain := creds.current().chain
+	for name, wrong := range map[string][]*x509.Certificate{"no issuer": chain[:1], "another's leaf": {leafOf(t, root, RoleNode), chain[1]}} {
+		if _, err := VerifyPinned(wrong, i.Pin()); err == nil {
+			t.Errorf("%s is verified", name)
+		}
+	}
+	if _, err := as(t, root, RoleNode, "n").Credentials.current().verify([]*x509.Certificate{leafOf(t, root, RoleAdmin), chain[1]}); err != nil {
+		t.Errorf("a certificate from the root, followed by an issuer that has not signed it: %v", err)
+	}
 }
 
 func TestIssuerFile(t *testing.T) {
 	root := authority(t, "c")
 	i := issuerOf(t, root)
+	dir := t.TempDir()
+	if _, err := LoadIssuer(dir); !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("no file: %v", err)
+	}
 	for name, text := range map[string][]byte{
 		"the root's file": append(encodeCerts(root.cert, root.cert), EncodeKey(root.key)...),
 		"no CA":           append(encodeCerts(i.ca.cert), EncodeKey(i.ca.key)...),
