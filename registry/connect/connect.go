@@ -100,6 +100,7 @@ func Open(cfg Config) (*signed.Registry, error) {
 	if !cfg.IsSet() && (len(cfg.Seeds) > 0 || cfg.Credentials.Issued()) {
 		next = mesh.New(mesh.Config{
 			Transport: t,
+			Logger:    cfg.Logger,
 			Known:     func() map[string]string { return reg.KnownNodes() }, // reg is set below
 			Seeds: func(ctx context.Context) []string {
 				addresses, _ := cfg.resolveSeeds(ctx) // the known nodes usually suffice, and the registry reports it if none answers

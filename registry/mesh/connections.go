@@ -2,6 +2,7 @@ package mesh
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"sync"
 	"time"
@@ -55,7 +56,7 @@ func (r *Registry) connect() {
 	r.tasks.Go(func() { r.trySeeds(visit) }) // DNS may be slow, and must not delay the known nodes
 	for {
 		for name, addr := range r.cfg.Known() {
-			visit(addr, func() { r.dial(name, addr) })
+			visit(addr, func() { r.dial(name, addr) }) // the link to a known node logs its failures
 		}
 		if !retry.Sleep(r.ctx, dialEvery) {
 			return
@@ -70,8 +71,12 @@ func (r *Registry) trySeeds(visit func(addr string, work func())) {
 			tried = time.Now()
 			for _, addr := range r.cfg.Seeds(r.ctx) {
 				visit(addr, func() {
-					if found, _ := r.cfg.Transport.Probe(r.ctx, addr); found.Role == peer.RoleNode {
-						r.dial(found.Name, addr)
+					found, _ := r.cfg.Transport.Probe(r.ctx, addr)
+					if found.Role != peer.RoleNode {
+						return
+					}
+					if err := r.dial(found.Name, addr); errors.Is(err, peer.ErrRefused) && r.cfg.Logger != nil {
+						r.cfg.Logger.Warn("the node at an address of --join refuses this process", "addr", addr, "error", err)
 					}
 				})
 			}
@@ -82,17 +87,19 @@ func (r *Registry) trySeeds(visit func(addr string, work func())) {
 	}
 }
 
-// dial connects to a node, unless that is this process or has a connection, and returns when the connection ends. It logs no failure,
-// because the link to that node does.
-func (r *Registry) dial(name, addr string) {
+// dial connects to a node, unless that is this process or has a connection, and returns when the connection ends. The error says
+// why there was none.
+func (r *Registry) dial(name, addr string) error {
 	self := r.cfg.Transport.Self()
 	node := peer.Identity{Cluster: self.Cluster, Role: peer.RoleNode, Name: name}
 	if node == self || r.count(func(s *source) bool { return s.peer == node && !s.accepted }) > 0 {
-		return
+		return nil
 	}
-	if conn, err := r.cfg.Transport.Dial(r.ctx, protocol, addr, peer.Target{Role: node.Role, Name: name}); err == nil {
+	conn, err := r.cfg.Transport.Dial(r.ctx, protocol, addr, peer.Target{Role: node.Role, Name: name})
+	if err == nil {
 		r.exchange(conn, &source{peer: node})
 	}
+	return err
 }
 
 // count returns the number of connections that match.

@@ -9,6 +9,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"log/slog"
 	"maps"
 	"slices"
 	"sync"
@@ -25,6 +26,8 @@ type Config struct {
 	Seeds func(context.Context) []string
 	// Known returns the addresses of the nodes that are listed or may be members, by name.
 	Known func() map[string]string
+	// Logger may be nil.
+	Logger *slog.Logger
 }
 
 // Registry implements registry.Registry. It connects to the nodes from the first call of Watch or Register on.
