@@ -27,6 +27,7 @@ needs() {
   screens | browser) echo $browser ;;
   lossy) echo $browser iproute2 nftables ;;
   doors) echo $scripts $doors ;;
+  tokens) echo mariadb-server consul iproute2 ;;
   containers | kubernetes) echo $hosts prometheus iptables conntrack dmsetup ;;
   machines) echo $hosts nftables sqlite3 rsync openssh-client ansible-core ;;
   crowd | wide | figures | ceiling | lobby) echo $stores haproxy nginx procps jq ;;

@@ -63,7 +63,7 @@ jobs:
       fail-fast: false
       matrix:
         # A number shortens a check to fit the time limit.
-        check: [simulate, planted, liveness, properties, term, scale, crowd, wide, figures 2, ceiling 100000, sleeping, aged, lobby, lossy, doors, browser 2, flakes 6, volume, race 2, fuzz 2, release]
+        check: [simulate, planted, liveness, properties, term, scale, crowd, wide, figures 2, ceiling 100000, sleeping, aged, lobby, lossy, doors, tokens, browser 2, flakes 6, volume, race 2, fuzz 2, release]
     runs-on: ubuntu-latest
     timeout-minutes: 240
     container: *container

@@ -248,7 +248,7 @@ func TestFrontDoors(t *testing.T) {
 					if *doorsInside && os.Getpid() == 1 {
 						door.survive(newSite(t, program), fault)
 					} else {
-						row[i] = runInNamespaces(t, program)
+						row[i] = runInNamespaces(t, "-doors-inside", "-doors-gateway="+program, fmt.Sprint("-doors=", *allDoors))
 					}
 				})
 				return nil
@@ -264,9 +264,8 @@ func TestFrontDoors(t *testing.T) {
 }
 
 // runInNamespaces runs the current subtest again as the first process of new namespaces, and returns the result that it logs.
-func runInNamespaces(t *testing.T, program string) string {
-	cmd := exec.Command(os.Args[0], "-test.v", "-test.run=^"+t.Name()+"$", fmt.Sprint("-test.timeout=", 2*patience),
-		"-doors-inside", "-doors-gateway="+program, fmt.Sprint("-doors=", *allDoors))
+func runInNamespaces(t *testing.T, flags ...string) string {
+	cmd := exec.Command(os.Args[0], append([]string{"-test.v", "-test.run=^" + t.Name() + "$", fmt.Sprint("-test.timeout=", 2*patience)}, flags...)...)
 	cmd.Env = append(os.Environ(), "no_proxy=*", "NO_PROXY=*")
 	cmd.SysProcAttr = &syscall.SysProcAttr{Cloneflags: unix.CLONE_NEWNET | unix.CLONE_NEWPID, Unshareflags: unix.CLONE_NEWNS}
 	out, err := cmd.CombinedOutput()

@@ -25,8 +25,8 @@ const socketFile = "socket"
 const maxSocket = 107
 
 // StartMariaDB runs a server in dir, which it creates and initializes if needed, and
-// returns once the server answers. The server opens no TCP port.
-func StartMariaDB(ctx context.Context, dir string) (*MariaDB, error) {
+// returns once the server answers. The server opens no TCP port, unless the extra flags say so.
+func StartMariaDB(ctx context.Context, dir string, flags ...string) (*MariaDB, error) {
 	program, install := findMariaDB()
 	if program == "" {
 		return nil, fmt.Errorf("daemon: MariaDB is %w (Debian: apt-get install mariadb-server)", ErrNotInstalled)
@@ -50,6 +50,7 @@ func StartMariaDB(ctx context.Context, dir string) (*MariaDB, error) {
 	}
 	cmd := exec.Command(program, "--no-defaults", "--datadir="+data, "--socket="+db.socket, "--skip-networking",
 		"--pid-file="+filepath.Join(dir, "pid"), "--max-connections=500")
+	cmd.Args = append(cmd.Args, flags...)
 	confine(cmd, dir)
 	db.Daemon, err = start(ctx, cmd, filepath.Join(dir, "log"), func(ctx context.Context) error { return db.Exec(ctx, "DO 0") })
 	if err != nil {
