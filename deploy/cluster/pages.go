@@ -40,7 +40,7 @@ type RegistryStatus struct {
 	Page     status.Stats   `json:"page"`
 	embedded.Stats
 
-	CertificateUntil time.Time `json:"certificate_until,omitzero"` // when its cluster certificate, or a CA in its chain, expires
+	CertificateUntil time.Time `json:"certificate_until,omitzero"` // when a CA in its chain expires, or its certificate if that does not renew itself
 }
 
 // RunRegistry runs a registry and its status endpoint until ctx is done. ready is called once, with the
@@ -63,6 +63,9 @@ func RunRegistry(ctx context.Context, server *embedded.Server, pages status.Conf
 			if err := page.Serve(ctx, status.Source{Status: func() any {
 				own := server.CertificateStatus()
 				until := slices.MinFunc([]time.Time{own.Until, own.IssuersUntil}, time.Time.Compare)
+				if own.Issued {
+					until = own.IssuersUntil
+				}
 				return RegistryStatus{Registry: server.Addr(), Process: status.Now(), Page: page.Stats(), Stats: server.Stats(), CertificateUntil: until}
 			}}); err != nil {
 				logger.Warn("the status endpoint stopped", slog.Any("error", err))

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -138,12 +139,11 @@ func provisionCommand() *cobra.Command {
 	var from, to string
 	cmd := &cobra.Command{
 		Use: "provision --from DIR --to DIR ROLE/NAME", Short: "Fill a directory with the credentials of one process", Args: cobra.ExactArgs(1),
-		Long: `For containers that start with mounted secrets. --from holds the output of keygen and any other files, such as the
-database DSN. --to receives a new certificate and private copies of those files, except the authority, the issuer and
-the join tokens. Only nodes get
-the session signing key and files named "db.*"; only gateways get tls.tickets, and only admin gets admin.token. Run it
-again before the certificate expires, within two years.`,
-		Example: "  local provision --from /secrets --to /keys node/teahouse-node-0",
+		Long: `--from holds the output of keygen and any other files, such as the database DSN. --to receives a new certificate and
+private copies of those files, except the authority, the issuer and the join tokens. Only nodes get the session signing
+key and files named "db.*"; only gateways get tls.tickets, and only admin gets admin.token. Run it again before the
+certificate expires, within two years.`,
+		Example: "  local provision --from /root/teahouse --to /etc/teahouse/node-1 node/node-1",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			role, name, _ := strings.Cut(args[0], "/")
 			return cluster.Keys(from).Provision(to, role, name, peer.Life)
@@ -211,10 +211,10 @@ rejects the old one.`,
 
 func registryCommand(p *process.Process) *cobra.Command {
 	var cfg connect.Config
-	var certs string
+	var certs, keys string
 	var page status.Config
 	cmd := &cobra.Command{
-		Use: "registry --certs DIR --token-file FILE", Short: "Run only the embedded registry", Args: process.NoArgs,
+		Use: "registry (--certs DIR | --keys DIR) --token-file FILE", Short: "Run only the embedded registry", Args: process.NoArgs,
 		Long: `Runs the service registry that nodes and gateways use with --registry teahouse://HOST:PORT. Only the cluster's processes
 can read it, and each may register only itself. It stores nothing on disk: after a restart all processes register again
 within seconds, and play continues meanwhile.`,
@@ -223,7 +223,7 @@ within seconds, and play continues meanwhile.`,
 			process.SetMemory()
 			process.WatchMemory(cmd.Context(), p.Logger())
 			cfg.Logger = p.Logger()
-			if cfg.Credentials, err = peer.Load(certs, cfg.Logger); err != nil {
+			if cfg.Credentials, err = registryCredentials(certs, keys, cfg.Logger); err != nil {
 				return err
 			}
 			server, err := connect.Listen(cfg)
@@ -236,11 +236,25 @@ within seconds, and play continues meanwhile.`,
 		},
 	}
 	cmd.Flags().StringVar(&cfg.Addr, "listen", connect.DefaultListen, "`HOST:PORT` to listen on")
-	cmd.Flags().StringVar(&certs, "certs", "", "`DIR` with the registry's certificate: tls.crt, tls.key, ca.crt (required)")
+	cmd.Flags().StringVar(&certs, "certs", "", "`DIR` with the registry's certificate: tls.crt, tls.key, ca.crt")
+	cmd.Flags().StringVar(&keys, "keys", "", "`DIR` with the cluster's issuer.pem, from which the registry issues and renews its own certificate")
 	cmd.Flags().StringVar(&cfg.TokenFile, "token-file", "", "`FILE` with the registry's token, mode 0600 (required)")
 	cmd.Flags().BoolVar(&cfg.Insecure, "insecure-peers", false, "turn off mutual TLS, as nodes and gateways must too; only for benchmarks on one machine")
 	page.AddFlags(cmd.Flags())
-	cmd.MarkFlagRequired("certs")
+	cmd.MarkFlagsOneRequired("certs", "keys")
+	cmd.MarkFlagsMutuallyExclusive("certs", "keys")
 	cmd.MarkFlagRequired("token-file")
 	return cmd
+}
+
+// registryCredentials returns the certificate in the directory certs, or else one from the issuer in the directory keys.
+func registryCredentials(certs, keys string, log *slog.Logger) (*peer.Credentials, error) {
+	if keys == "" {
+		return peer.Load(certs, log)
+	}
+	issuer, err := peer.LoadIssuer(keys)
+	if err != nil {
+		return nil, err
+	}
+	return issuer.Credentials(peer.RoleRegistry, "registry", log)
 }

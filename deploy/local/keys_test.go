@@ -1,7 +1,9 @@
 package main
 
 import (
+	"context"
 	"io"
+	"log/slog"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -9,12 +11,14 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"teahouse/deploy/cluster"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/process/status"
+	"teahouse/registry/connect"
 )
 
 // The keys of an earlier release gain an admin token, which then stays the same.
@@ -54,7 +58,7 @@ func runQuietly(cmd *cobra.Command, args ...string) error {
 	return cmd.Execute()
 }
 
-// A gateway's container gets its certificate and the rotated ticket keys, as in the shipped manifests.
+// A gateway gets its certificate and the rotated ticket keys.
 func TestProvisionAContainer(t *testing.T) {
 	secrets, own := t.TempDir(), filepath.Join(t.TempDir(), "keys")
 	if err := runQuietly(keygenCommand(), "--dir", secrets, "--if-missing"); err != nil {
@@ -79,6 +83,43 @@ func TestProvisionAContainer(t *testing.T) {
 	}
 	if keys, err := os.ReadFile(filepath.Join(own, "tls.tickets")); err != nil || len(keys) <= len(created) {
 		t.Errorf("%d bytes of ticket keys, and %d before the rotation: %v", len(keys), len(created), err)
+	}
+}
+
+// A registry with the issuer needs no certificate, and reports no end that the alert on certificates would fire for.
+func TestRegistryIssuesItsCertificate(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "keys")
+	if err := runQuietly(keygenCommand(), "--dir", dir); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := registryCredentials("", dir, nil); err == nil || !strings.Contains(err.Error(), peer.IssuerFile) {
+		t.Errorf("without an issuer: %v", err)
+	}
+	if err := runQuietly(issuerCommand(), "--dir", dir); err != nil {
+		t.Fatal(err)
+	}
+	creds, err := registryCredentials("", dir, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	server, err := connect.Listen(connect.Config{Addr: "127.0.0.1:0", Credentials: creds, TokenFile: cluster.Keys(dir).Registry()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	var reported cluster.RegistryStatus
+	err = cluster.RunRegistry(ctx, server, status.Config{Listen: "127.0.0.1:0"}, slog.New(slog.DiscardHandler), func(addresses map[string]string) {
+		defer stop()
+		if err := (status.Client{}).Read(ctx, addresses["status"], &reported); err != nil {
+			t.Error(err)
+		}
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if time.Until(reported.CertificateUntil) < peer.Life {
+		t.Errorf("the registry reports that its certificate ends at %v", reported.CertificateUntil)
 	}
 }
 
