@@ -5,7 +5,7 @@ image: "" # REGISTRY/NAME:TAG, with a new tag for each build; teahouse:latest if
 imagePullPolicy: IfNotPresent
 imagePullSecrets: [] # such as [{name: registry-login}]
 
-# The Secret with the output of "teahouse-local keygen" and db.dsn.
+# The Secret that deploy/k8s/secret.sh writes.
 secret: teahouse-keys
 
 # The pods do not call the Kubernetes API. Give them an account of their own for a cloud identity, such as one with access to S3.
@@ -17,10 +17,9 @@ serviceAccount:
 commonLabels: {} # for all objects and pods
 podSecurityContext: {} # replaces the default: user, group and fsGroup 65532, with the runtime's seccomp profile
 securityContext: {} # replaces the default: a read-only root, no capabilities and no privilege escalation
-initResources: {} # of the init containers; replaces the default: 10m CPU and 32Mi, limited to 500m and 128Mi
 
 nodes:
-  replicas: null # 3 if unset; with autoscaling, only the count of a new installation
+  replicas: null # 3 if unset; with autoscaling, only the count of a new installation, if above minReplicas
   # Makes the count follow the metric teahouse_nodes_wanted.
   autoscaling:
     mode: "" # keda, or hpa for an external metric; off if empty
@@ -36,7 +35,7 @@ nodes:
   storageClass: "" # the cluster's default
   serviceAnnotations: {}
   # gateways and registry take the following keys too.
-  resources: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 2Gi}}
+  resources: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 2Gi}} # a node plans with the CPU that it requests
   flags: [] # such as ["--redis=rediss://redis:6379"]
   extraEnv: [] # such as [{name: TEAHOUSE_TIME_ZONE, value: Asia/Shanghai}]
   extraEnvFrom: [] # such as [{secretRef: {name: s3-credentials}}]

@@ -16,32 +16,30 @@ spec:
           enableServiceLinks: false
           restartPolicy: Never
           securityContext: {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532, fsGroupChangePolicy: OnRootMismatch, seccompProfile: {type: RuntimeDefault}}
-          initContainers:
-            - name: keys
-              image: teahouse
-              imagePullPolicy: IfNotPresent
-              command: [/bin/teahouse-local, provision, --from, /secrets, --to, /keys/own, node/teahouse-backup]
-              securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
-              resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {cpu: 500m, memory: 128Mi}}
-              volumeMounts: [{name: secrets, mountPath: /secrets, readOnly: true}, {name: keys, mountPath: /keys}]
           containers:
             - name: backup
               image: teahouse
               imagePullPolicy: IfNotPresent
               command: # if you give the nodes another --archive, --db or --registry, add it here too
                 - /bin/teahouse-node
-                - --backup-certs=/keys/own
+                - --keys=/credentials/..data
                 - --db=file:/credentials/..data/db.dsn
                 - --registry=teahouse://teahouse-registry:8500
                 - --registry-token-file=/credentials/..data/registry.token
               args: [backup, /data/backups]
               securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
               resources: {requests: {cpu: 100m, memory: 128Mi}, limits: {memory: 1Gi}}
-              volumeMounts: [{name: keys, mountPath: /keys, readOnly: true}, {name: credentials, mountPath: /credentials, readOnly: true}, {name: data, mountPath: /data}, {name: tmp, mountPath: /tmp}]
+              volumeMounts: [{name: credentials, mountPath: /credentials, readOnly: true}, {name: data, mountPath: /data}, {name: tmp, mountPath: /tmp}]
           volumes:
-            - {name: secrets, secret: {secretName: teahouse-keys, defaultMode: 0440}}
             - name: credentials
-              secret: {secretName: teahouse-keys, defaultMode: 0440, optional: true, items: [{key: db.dsn, path: db.dsn}, {key: db.ca, path: db.ca}, {key: registry.token, path: registry.token}]}
-            - {name: keys, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+              secret:
+                secretName: teahouse-keys
+                defaultMode: 0440
+                optional: true # for db.ca
+                items:
+                  - {key: issuer.pem, path: issuer.pem}
+                  - {key: db.dsn, path: db.dsn}
+                  - {key: db.ca, path: db.ca}
+                  - {key: registry.token, path: registry.token}
             - {name: tmp, emptyDir: {}}
             - {name: data, persistentVolumeClaim: {claimName: teahouse-backup}}

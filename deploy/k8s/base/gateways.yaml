@@ -30,30 +30,16 @@ spec:
       securityContext: {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532, fsGroupChangePolicy: OnRootMismatch, seccompProfile: {type: RuntimeDefault}}
       topologySpreadConstraints:
         - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: teahouse-gateway}}}
-      initContainers:
-        - name: keys
-          image: teahouse
-          imagePullPolicy: IfNotPresent
-          command: [/bin/teahouse-local, provision, --from, /secrets, --to, /keys/own, gateway/$(POD)]
-          env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
-          securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
-          resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {cpu: 500m, memory: 128Mi}}
-          volumeMounts: [{name: secrets, mountPath: /secrets, readOnly: true}, {name: keys, mountPath: /keys}]
-        - name: operator
-          image: teahouse
-          imagePullPolicy: IfNotPresent
-          command: [/bin/teahouse-local, provision, --from, /secrets, --to, /keys/operator, admin/operator]
-          securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
-          resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {cpu: 500m, memory: 128Mi}}
-          volumeMounts: [{name: secrets, mountPath: /secrets, readOnly: true}, {name: keys, mountPath: /keys}]
       containers:
         - name: gateway
           image: teahouse
           imagePullPolicy: IfNotPresent
           command:
             - /bin/teahouse-gateway
-            - --certs=/keys/own
-            - --token-public-file=/keys/own/session.pub
+            - --join=teahouse-node
+            - --join-token-file=/credentials/..data/gateway.token
+            - --data=/data/gateway
+            - --token-public-file=/credentials/..data/session.pub # follows a rotation, unlike the copy that a gateway gets when it joins
             - --registry=teahouse://teahouse-registry:8500
             - --registry-token-file=/credentials/..data/registry.token
             - --listen=0.0.0.0:7700
@@ -65,12 +51,29 @@ spec:
             - --drain=40s
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           ports: [{name: game, containerPort: 7700}, {name: status, containerPort: 7780}]
+          # The status port opens after the join, which waits for the nodes. A restart would only delay it.
+          startupProbe: {httpGet: {path: /livez, port: status}, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 900}
           livenessProbe: {httpGet: {path: /livez, port: status}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
           readinessProbe: {httpGet: {path: /readyz, port: status}, periodSeconds: 2, timeoutSeconds: 5}
           resources: {requests: {cpu: 500m, memory: 256Mi}, limits: {memory: 1Gi}}
-          volumeMounts: [{name: keys, mountPath: /keys}, {name: credentials, mountPath: /credentials, readOnly: true}]
+          volumeMounts: [{name: credentials, mountPath: /credentials, readOnly: true}, {name: operator, mountPath: /keys, readOnly: true}, {name: data, mountPath: /data}]
       volumes:
-        - {name: secrets, secret: {secretName: teahouse-keys, defaultMode: 0440}}
-        - name: credentials # not copied, so that a rotation needs no restart
-          secret: {secretName: teahouse-keys, defaultMode: 0440, items: [{key: registry.token, path: registry.token}, {key: status.token, path: status.token}]}
-        - {name: keys, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+        - name: credentials # gateways face the public, so they get no key that signs certificates or logins
+          secret:
+            secretName: teahouse-keys
+            defaultMode: 0440
+            items:
+              - {key: gateway.token, path: gateway.token}
+              - {key: session.pub, path: session.pub}
+              - {key: registry.token, path: registry.token}
+              - {key: status.token, path: status.token}
+        - name: operator
+          secret:
+            secretName: teahouse-keys
+            defaultMode: 0440
+            items:
+              - {key: operator.crt, path: operator/tls.crt}
+              - {key: operator.key, path: operator/tls.key}
+              - {key: operator-ca.crt, path: operator/ca.crt}
+              - {key: admin.token, path: operator/admin.token}
+        - {name: data, emptyDir: {medium: Memory, sizeLimit: 1Mi}}

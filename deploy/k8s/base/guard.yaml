@@ -6,7 +6,7 @@ spec:
   matchConstraints:
     resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: [UPDATE], resources: [statefulsets, statefulsets/scale]}]
   matchConditions:
-    - {name: nodes, expression: "request.name.contains('teahouse-node')"}
+    - {name: nodes, expression: "request.name == 'teahouse-node'"} # a StatefulSet per zone has only some of the nodes
     - {name: fewer, expression: "object.spec.?replicas.orValue(0) < oldObject.spec.?replicas.orValue(0)"}
   validations:
     - expression: "!(object.spec.?replicas.orValue(0) in [1, 2])"

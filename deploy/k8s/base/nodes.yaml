@@ -4,7 +4,7 @@ kind: Service
 metadata: {name: teahouse-node}
 spec:
   clusterIP: None
-  publishNotReadyAddresses: true # a node that advertises its name must be reachable before it is ready
+  publishNotReadyAddresses: true # gateways join at this name, which a node answers before it is ready
   selector: {app: teahouse-node}
   ports: [{name: link, port: 7701}]
 ---
@@ -33,15 +33,6 @@ spec:
       topologySpreadConstraints:
         - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: teahouse-node}}}
         - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: teahouse-node}}}
-      initContainers:
-        - name: keys
-          image: teahouse
-          imagePullPolicy: IfNotPresent
-          command: [/bin/teahouse-local, provision, --from, /secrets, --to, /keys/own, node/$(POD)]
-          env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
-          securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
-          resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {cpu: 500m, memory: 128Mi}}
-          volumeMounts: [{name: secrets, mountPath: /secrets, readOnly: true}, {name: keys, mountPath: /keys}]
       containers:
         - name: node
           image: teahouse
@@ -49,8 +40,8 @@ spec:
           # --expect is the number of nodes that bootstrap the cluster; it is ignored afterwards.
           command:
             - /bin/teahouse-node
-            - --certs=/keys/own
-            - --token-key-file=/keys/own/session.key
+            - --name=$(POD)
+            - --keys=/credentials/..data
             - --db=file:/credentials/..data/db.dsn
             - --registry=teahouse://teahouse-registry:8500
             - --registry-token-file=/credentials/..data/registry.token
@@ -59,12 +50,14 @@ spec:
             - --link=0.0.0.0:7701
             - --advertise=$(POD_IP) # after a restart, DNS caches would answer the pod's name with its old address
             - --zone=$(ZONE) # spreads a shard's replicas over zones
+            - --cores=$(MILLICORES)e-3 # the machine's other cores may belong to other pods
             - --status=0.0.0.0:7780
             - --status-token-file=/credentials/..data/status.token
           env:
             - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-            - {name: TEAHOUSE_IDLE_AFTER_DRAIN, value: "true"} # not a flag, which an image of 0.4.0 would reject
+            - {name: MILLICORES, valueFrom: {resourceFieldRef: {resource: requests.cpu, divisor: 1m}}}
+            - {name: TEAHOUSE_IDLE_AFTER_DRAIN, value: "true"}
             - {name: ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}} # Kubernetes 1.35 and newer; empty before
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           ports: [{name: link, containerPort: 7701}, {name: status, containerPort: 7780}]
@@ -72,13 +65,23 @@ spec:
           livenessProbe: {httpGet: {path: /livez, port: status}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
           readinessProbe: {httpGet: {path: /readyz, port: status}, periodSeconds: 2, timeoutSeconds: 5}
           resources: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 2Gi}}
-          volumeMounts: [{name: keys, mountPath: /keys, readOnly: true}, {name: credentials, mountPath: /credentials, readOnly: true}, {name: data, mountPath: /data}, {name: tmp, mountPath: /tmp}]
+          volumeMounts: [{name: credentials, mountPath: /credentials, readOnly: true}, {name: data, mountPath: /data}, {name: tmp, mountPath: /tmp}]
       volumes:
-        - {name: secrets, secret: {secretName: teahouse-keys, defaultMode: 0440}}
-        - name: credentials # not copied, so that a rotation needs no restart
-          secret: {secretName: teahouse-keys, defaultMode: 0440, optional: true, items: [{key: db.dsn, path: db.dsn}, {key: db.ca, path: db.ca}, {key: registry.token, path: registry.token}, {key: status.token, path: status.token}]}
-        - {name: keys, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
-        - {name: tmp, emptyDir: {sizeLimit: 64Mi}}
+        - name: credentials # a node accepts the join token that is among its keys
+          secret:
+            secretName: teahouse-keys
+            defaultMode: 0440
+            optional: true # for db.ca
+            items:
+              - {key: issuer.pem, path: issuer.pem}
+              - {key: gateway.token, path: gateway.token}
+              - {key: session.key, path: session.key}
+              - {key: session.pub, path: session.pub}
+              - {key: db.dsn, path: db.dsn}
+              - {key: db.ca, path: db.ca}
+              - {key: registry.token, path: registry.token}
+              - {key: status.token, path: status.token}
+        - {name: tmp, emptyDir: {medium: Memory, sizeLimit: 64Mi}} # cluster-autoscaler evicts no pod that has one on disk
   volumeClaimTemplates:
     - metadata: {name: data}
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Gi}}}

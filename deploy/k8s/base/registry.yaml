@@ -19,26 +19,21 @@ spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext: {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532, fsGroupChangePolicy: OnRootMismatch, seccompProfile: {type: RuntimeDefault}}
-      initContainers:
-        - name: keys
-          image: teahouse
-          imagePullPolicy: IfNotPresent
-          command: [/bin/teahouse-local, provision, --from, /secrets, --to, /keys/own, registry/registry]
-          securityContext: &locked {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
-          resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {cpu: 500m, memory: 128Mi}}
-          volumeMounts: [{name: secrets, mountPath: /secrets, readOnly: true}, {name: keys, mountPath: /keys}]
       containers:
         - name: registry
           image: teahouse
           imagePullPolicy: IfNotPresent
-          command: [/bin/teahouse-local, registry, --certs=/keys/own, --token-file=/credentials/..data/registry.token, "--listen=0.0.0.0:8500"]
-          securityContext: *locked
+          command: [/bin/teahouse-local, registry, --keys=/credentials/..data, --token-file=/credentials/..data/registry.token, "--listen=0.0.0.0:8500"]
+          securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           ports: [{name: registry, containerPort: 8500}]
           readinessProbe: {tcpSocket: {port: registry}}
           resources: {requests: {cpu: 10m, memory: 32Mi}, limits: {cpu: 500m, memory: 128Mi}}
-          volumeMounts: [{name: keys, mountPath: /keys, readOnly: true}, {name: credentials, mountPath: /credentials, readOnly: true}]
+          volumeMounts: [{name: credentials, mountPath: /credentials, readOnly: true}]
       volumes:
-        - {name: secrets, secret: {secretName: teahouse-keys, defaultMode: 0440}}
-        - name: credentials # not copied, so that a rotation needs no restart
-          secret: {secretName: teahouse-keys, defaultMode: 0440, items: [{key: registry.token, path: registry.token}]}
-        - {name: keys, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+        - name: credentials
+          secret:
+            secretName: teahouse-keys
+            defaultMode: 0440
+            items:
+              - {key: issuer.pem, path: issuer.pem}
+              - {key: registry.token, path: registry.token}

@@ -122,7 +122,7 @@ END
   create_quota
 }
 
-# create_quota makes the API server refuse every pod with a container, or an init container, that declares no resources.
+# create_quota makes the API server refuse every pod with a container that declares no resources.
 create_quota() {
   kubectl create quota usual --hard=requests.cpu=100,requests.memory=100Gi,limits.memory=100Gi
   await kubectl wait --for='jsonpath={.status.used}' quota/usual

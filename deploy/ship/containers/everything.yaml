@@ -5,7 +5,6 @@ imagePullSecrets: [{name: login}]
 serviceAccount: {create: true, annotations: {example.com/role: game}}
 commonLabels: {team: games}
 podSecurityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
-initResources: {limits: {cpu: "1", memory: 64Mi}}
 nodes: &role
   resources: {limits: {cpu: "2", memory: 4Gi}}
   flags: [--log-level=debug]

@@ -48,6 +48,21 @@ uninstall_chart() {
   prints '^\[\]$' kubectl get statefulsets,deployments,pvc,secrets -o 'jsonpath={.items}'
 }
 
+# check_keys reads every volume of the gateways' pods on the machine, and looks for the secrets that they must not have.
+check_keys() {
+  local pod secret
+  prints '^false$' jq '.data | has("authority.pem") or has("node.token")' <(kubectl get secret teahouse-keys -o json)
+  for pod in $(kubectl get pods -l app=teahouse-gateway -o 'jsonpath={.items[*].metadata.uid}'); do
+    grep -rqF "$(cat "$keys/gateway.token")" "$box/kubelet/pods/$pod/volumes"
+    for secret in "$(cat "$keys/db.password")" "$(cat "$keys/node.token")" $(sed -n '/BEGIN PRIVATE KEY/ { n; p }' "$keys"/{authority.pem,issuer.pem,session.key}); do
+      refused '^$' grep -rlF -- "$secret" "$box/kubelet/pods/$pod/volumes"
+    done
+  done
+}
+
+# admin_and_log makes a gateway use the operator's certificate, and prints its log.
+admin_and_log() { admin health; kubectl logs deploy/teahouse-gateway; }
+
 scenario_manifests() { # an API server accepts the manifests and the chart under the restricted Pod Security Standard
   local values
   once start_control_plane
@@ -63,10 +78,12 @@ scenario_manifests() { # an API server accepts the manifests and the chart under
   "${validate[@]}" -f deploy/k8s/backup-volume.yaml
 
   # A Secret of an earlier release has no ticket keys, and must not block an upgrade.
-  kubectl create secret generic teahouse-keys --namespace restricted --from-literal=status.token=x
+  kubectl create secret generic teahouse-keys --namespace restricted --from-literal={issuer.pem,gateway.token,operator.crt,admin.token}=x
   helm template teahouse $chart --namespace restricted --dry-run=server --set tls.secret=play-tls,nodes.autoscaling.mode=hpa,nodes.replicas=7 >"$box/chart.yaml"
   prints '^1$' grep -cE -- '--tls-(only|tickets)' "$box/chart.yaml"
   grep -qx '  replicas: 7' "$box/chart.yaml" # the count of a new installation
+  helm template teahouse $chart --namespace restricted --dry-run=server --set nodes.autoscaling.mode=hpa -s templates/nodes.yaml >"$box/chart.yaml"
+  refused '^$' grep '^  replicas:' "$box/chart.yaml" # a rollback to the first revision must leave it to the autoscaler
 }
 
 scenario_chart() { # the guide with Helm, under a quota, a deleted pod, and a backup
@@ -74,15 +91,18 @@ scenario_chart() { # the guide with Helm, under a quota, a deleted pod, and a ba
   check_admin
   refused 'names no image' helm upgrade teahouse $chart --set gateways.replicas=3
   refused 'fewer than three' upgrade --set nodes.replicas=2
-  prints '^  replicas: 3$' upgrade --dry-run=server --set nodes.autoscaling.mode=hpa,nodes.replicas=7 # the running count stays
+  check_keys
+  prints '^0 0$' kubectl get pods -l app=teahouse-gateway -o 'jsonpath={.items[*].status.containerStatuses[0].restartCount}' # they waited to join
 
   start_swarm "$connected"
+  kubernetes_guide "Certificates of the processes"
   kubectl delete pod teahouse-node-1
   await pod_is_ready 1
   audit
   # The new pod has a new address, and no DNS cache stands between it and its peers.
   prints "link=$(pod 1 .status.podIP):7701" kubectl logs teahouse-node-1 -c node
   back_up_bucket
+  await prints 'certificate reloaded.*operator' admin_and_log
   uninstall_chart
 }
 
@@ -94,24 +114,32 @@ scenario_upgrade() { # from the chart and image of the last release
   (cd ../previous && docker build -f deploy/docker/Dockerfile -t registry.example.com/teahouse:0 .)
   docker push registry.example.com/teahouse:0
   image_golang
-  kubernetes_guide Install 2
+  guide ../previous/deploy/k8s/README.md Install 2
   kubectl apply -f deploy/k8s/demo/stores.yaml
-  kubectl delete quota usual # the chart of 0.4.0 does not pass it
   helm install teahouse ../previous/$chart --set image=registry.example.com/teahouse:0,nodes.replicas=3 \
     --set nodes.resources.requests.cpu=200m,gateways.resources.requests.cpu=100m
   installed=yes
   settle
   helm get values teahouse -o yaml >~/teahouse-values.yaml
-  helm upgrade teahouse $chart --reuse-values --dry-run=server >/dev/null
   kubernetes_guide Update 1
-  create_quota
 
   start_swarm
-  kubernetes_guide Update 2
+  refused 'From 0.10.0' upgrade --set "image=$image"
+  cd ../previous
+  guide deploy/k8s/README.md Update 2
+  cd "$OLDPWD"
   settle
   kubernetes_guide Administration
-  if admin level --json | jq -e '.level < ([.nodes[].max_level] | min)'; then admin level raise; fi
+  refused 'admin level raise' bash deploy/k8s/secret.sh "$keys"
+  kubernetes_guide "From 0.10.0" 1
+  helm upgrade teahouse $chart --reuse-values --dry-run=server >/dev/null
+  kubectl delete pod teahouse-node-1 # the earlier chart's pods still start with the extended Secret
+  await pod_is_ready 1
+  kubernetes_guide "From 0.10.0" 2
+  settle
   audit
+  check_keys
+  await admin health
   prints "^($image ?){6}\$" kubectl get pods -l 'app in (teahouse-node, teahouse-gateway, teahouse-registry)' -o 'jsonpath={.items[*].spec.containers[0].image}'
   prints '^0 0 0$' kubectl get pods -l app=teahouse-node -o 'jsonpath={.items[*].status.containerStatuses[0].restartCount}'
 }
@@ -187,7 +215,22 @@ END
   await kubectl wait --for=condition=Available apiservice/v1beta1.external.metrics.k8s.io
 }
 
-scenario_scale() { # three nodes to five and back with Helm, and again with an HPA, on the old volumes
+# check_zone_shrinks succeeds if the admission policy lets the StatefulSet of one zone go below three. Its pods are never scheduled.
+check_zone_shrinks() {
+  kubectl create -f - <<END
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: teahouse-node-a}
+spec:
+  replicas: 2
+  selector: {matchLabels: {zone: a}}
+  template: {metadata: {labels: {zone: a}}, spec: {schedulerName: none, containers: [{name: node, image: none}]}}
+END
+  kubectl scale statefulset teahouse-node-a --replicas=1
+  kubectl delete statefulset teahouse-node-a
+}
+
+scenario_scale() { # three nodes to five and back with Helm, and again with an HPA and a rollback, on the old volumes
   install_chart
   kubectl apply -f deploy/k8s/base/guard.yaml
   start_swarm "$connected"
@@ -195,15 +238,21 @@ scenario_scale() { # three nodes to five and back with Helm, and again with an H
   refused 'nodes.replicas is not set' helm upgrade teahouse $chart --set "image=$image"
   refused 'change the image first' upgrade --set nodes.replicas=4,image=other
   await refused 'fewer than three' kubectl scale statefulset teahouse-node --replicas=2 --dry-run=server
+  check_zone_shrinks
   shrink_to_three
 
   start_metrics_api
-  want 5
+  refused 'hand it over' upgrade --set nodes.autoscaling.mode=hpa
+  kubernetes_guide Autoscale
   upgrade --set nodes.autoscaling.mode=hpa
+  has_nodes 3
+  want 5
   await_members 5
   want
   await kubectl wait --for=condition=ScalingActive=False hpa/teahouse-node
   upgrade --set nodes.autoscaling.mode=hpa
+  has_nodes 5
+  helm rollback teahouse # to the revision that began with three
   has_nodes 5
   want 4
   await_members 4

@@ -29,6 +29,22 @@ check_overlays() {
       fail "$chart and $overlay must render the same objects; their difference is above"
   done
   prints teahouse-database kubectl kustomize deploy/k8s/demo
+
+  # cluster-autoscaler removes no machine whose pods have an emptyDir on disk.
+  kubectl kustomize deploy/k8s/base | as_json | jq -es '[.[] | .items[]? // . | .spec.template.spec.volumes[]?.emptyDir // empty | .medium] | unique == ["Memory"]' >/dev/null
+}
+
+# check_secrets compares the keys of the Secret that each pod can read with the README's table.
+check_secrets() {
+  helm template teahouse $chart --set tls.secret=play-tls | as_json | jq -rs '.[] | .items[]? // . | (.spec.jobTemplate // .).spec.template // empty
+    | [.metadata.labels.app] + ([.spec.volumes[].secret | select(.secretName == "teahouse-keys") | (.items // [{key: "everything"}])[].key] | sort)
+    | join(" ")' | sort | diff - <(cat <<END
+teahouse-backup db.ca db.dsn issuer.pem registry.token
+teahouse-gateway admin.token gateway.token operator-ca.crt operator.crt operator.key registry.token session.pub status.token tls.tickets
+teahouse-node db.ca db.dsn gateway.token issuer.pem registry.token session.key session.pub status.token
+teahouse-registry issuer.pem registry.token
+END
+  )
 }
 
 check_values() {
@@ -43,13 +59,13 @@ check_values() {
       (.metadata | .annotations and .labels.extra and .labels.team and .labels.app != "ignored")
       and (.spec | .serviceAccountName == "teahouse" and .imagePullSecrets and .nodeSelector and .tolerations and .affinity and .priorityClassName
         and .topologySpreadConstraints[0].topologyKey == "extra" and .securityContext.runAsUser == null and .volumes[-1].name == "extra"
-        and (.initContainers + .containers | all(.imagePullPolicy == "Never" and .resources.limits.cpu and .securityContext.readOnlyRootFilesystem))
+        and (.containers | all(.imagePullPolicy == "Never" and .resources.limits.cpu and .securityContext.readOnlyRootFilesystem))
         and (.containers[0] | .command[-1] == "--log-level=debug" and .env[-1].name == "EXTRA" and .envFrom and .volumeMounts[-1].name == "extra"))))' "$work/everything.json" >/dev/null
   helm template teahouse $chart -s templates/backup.yaml --set 'nodes.flags={--archive,s3://b,--archive-after=1s,--db=file:x}' >"$work/chart.yaml"
   [ "$(sed -n 's/^ *- "/"/p' "$work/chart.yaml" | paste -sd' ')" = '"--archive" "s3://b" "--db=file:x"' ]
   prints 'release.*prometheus' helm template teahouse $chart --set monitor.enabled=true,monitor.labels.release=prometheus
 
-  helm template teahouse $chart -f - <<<'{nodes: {replicas: "3", expect: "3", scaleDownFrom: "0"}, service: {port: "7700"},
+  helm template teahouse $chart -f - <<<'{initResources: {}, nodes: {replicas: "3", expect: "3", scaleDownFrom: "0"}, service: {port: "7700"},
     gateways: {replicas: "2", extraEnv: null}, tls: null, monitor: null, registry: null}' | diff <(helm template teahouse $chart) -
   refused schema helm template teahouse $chart --set-string nodes.replicas=0
   for value in nodes.replica=5 nodes.replicas=0 node.replicas=5 image.tag=1 service.type=Ingress gateways.flags=--x; do
@@ -103,7 +119,7 @@ check_compose() {
   TLS_DIR= refused 'set TLS_DIR' published "${tls[@]}"
 }
 
-for check in overlays values autoscalers compose; do
+for check in overlays secrets values autoscalers compose; do
   "check_$check"
   echo "ok   $check"
 done

@@ -50,13 +50,6 @@ imagePullPolicy: {{ .Values.imagePullPolicy | default "IfNotPresent" }}
 securityContext: {{ with .Values.securityContext }}{{ toJson . }}{{ else }}{allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}{{ end }}
 {{- end -}}
 
-{{/* The fields that all init containers share. */}}
-{{- define "teahouse.initContainer" -}}
-{{ include "teahouse.container" . }}
-resources: {{ include "teahouse.smallResources" .Values.initResources }}
-volumeMounts: [{name: secrets, mountPath: /secrets, readOnly: true}, {name: keys, mountPath: /keys}]
-{{- end -}}
-
 {{/* A pod's metadata and the start of its spec. Arguments: the root, the role's values, the app label, the default topology keys. */}}
 {{- define "teahouse.pod" -}}
 {{- $root := index . 0 }}{{ $role := index . 1 }}{{ $app := index . 2 -}}
@@ -126,18 +119,52 @@ spec:
 {{- end -}}
 
 {{/*
-The StatefulSet's replica count. Under an autoscaler, an upgrade repeats the running count, because Kubernetes resets a removed field
-to 1. "helm template" sees neither that count nor the Secret, and leaves the field to the autoscaler.
+The StatefulSet's replica count, or nothing if the autoscaler owns it. Helm 4 applies objects on the server, where a count in a revision
+conflicts with the autoscaler's when that revision is rolled back to. But Kubernetes resets a field to 1 when its only owner drops it.
 */}}
 {{- define "teahouse.replicas" -}}
 {{- $scaling := fromJson (include "teahouse.autoscaling" .) -}}
 {{- $installed := lookup "apps/v1" "StatefulSet" .Release.Namespace "teahouse-node" -}}
 {{- if not $scaling -}}
-{{ .Values.nodes.replicas | default 3 }}
+  {{- .Values.nodes.replicas | default 3 -}}
 {{- else if $installed -}}
-{{ $installed.spec.replicas }}
+  {{- include "teahouse.runningCount" $installed -}}
 {{- else if lookup "v1" "Secret" .Release.Namespace .Values.secret -}}
-{{ max $scaling.minReplicas (.Values.nodes.replicas | default 0) }}
+  {{- /* "helm template" sees no Secret, and leaves the field out. The autoscaler raises a new installation to its minimum. */ -}}
+  {{- $first := max $scaling.minReplicas (.Values.nodes.replicas | default 0) -}}
+  {{- if or (gt $first (int64 $scaling.minReplicas)) (semverCompare "<4.0.0-0" .Capabilities.HelmVersion.Version) -}}
+    {{- $first -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* The count that an upgrade of an autoscaled StatefulSet must repeat. Only a release that Helm patches from the client has one. */}}
+{{- define "teahouse.runningCount" -}}
+{{- $onServer := false }}{{ $helmOwns := false }}{{ $anotherOwns := false -}}
+{{- range .metadata.managedFields -}}
+  {{- $fields := dig "fieldsV1" "f:spec" dict . -}}
+  {{- if not (hasKey $fields "f:serviceName") -}}
+    {{- $anotherOwns = or $anotherOwns (hasKey $fields "f:replicas") -}}
+  {{- else if eq .operation "Apply" -}}
+    {{- $onServer = true }}{{ $helmOwns = hasKey $fields "f:replicas" -}}
+  {{- end -}}
+{{- end -}}
+{{- if not $onServer -}}
+  {{- .spec.replicas -}}
+{{- else if and $helmOwns (not $anotherOwns) -}}
+  {{- $count := dict "apiVersion" "apps/v1" "kind" "StatefulSet" "metadata" (pick .metadata "name" "namespace") "spec" (pick .spec "replicas") -}}
+  {{- fail (printf "only Helm owns the number of nodes, so Kubernetes would reset it to 1; hand it over to the autoscaler, and upgrade again: echo '%s' | kubectl apply --server-side --field-manager=autoscaler -f -" (toJson $count)) -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Fails if the Secret lacks a key that pods need to start. */}}
+{{- define "teahouse.checkSecret" -}}
+{{- with $secret := lookup "v1" "Secret" .Release.Namespace .Values.secret -}}
+  {{- range $key := list "issuer.pem" "gateway.token" "operator.crt" "admin.token" -}}
+    {{- if not (hasKey (default dict $secret.data) $key) -}}
+      {{- fail (printf "the Secret %s has no %s: write it with deploy/k8s/secret.sh; an installation of 0.10.0 first needs the steps under \"From 0.10.0\" in deploy/k8s/README.md" $.Values.secret $key) -}}
+    {{- end -}}
+  {{- end -}}
 {{- end -}}
 {{- end -}}
 

@@ -16,15 +16,11 @@ spec:
       template:
         {{- include "teahouse.pod" (list . (pick .Values.nodes "podLabels" "podAnnotations" "nodeSelector" "tolerations") "teahouse-backup" nil) | nindent 8 }}
           restartPolicy: Never
-          initContainers:
-            - name: keys
-              command: [/bin/teahouse-local, provision, --from, /secrets, --to, /keys/own, node/teahouse-backup]
-              {{- include "teahouse.initContainer" . | nindent 14 }}
           containers:
             - name: backup
               command:
                 - /bin/teahouse-node
-                - --backup-certs=/keys/own
+                - --keys=/credentials/..data
                 - --db=file:/credentials/..data/db.dsn
                 - --registry=teahouse://teahouse-registry:8500
                 - --registry-token-file=/credentials/..data/registry.token
@@ -46,16 +42,21 @@ spec:
               {{- include "teahouse.container" . | nindent 14 }}
               resources: {{ with $backup.resources }}{{ toJson . }}{{ else }}{requests: {cpu: 100m, memory: 128Mi}, limits: {memory: 1Gi}}{{ end }}
               volumeMounts:
-                - {name: keys, mountPath: /keys, readOnly: true}
                 - {name: credentials, mountPath: /credentials, readOnly: true}
                 - {name: data, mountPath: /data}
                 - {name: tmp, mountPath: /tmp}
                 {{- include "teahouse.items" .Values.nodes.extraVolumeMounts | indent 16 }}
           volumes:
-            - {name: secrets, secret: {secretName: {{ .Values.secret }}, defaultMode: 0440}}
             - name: credentials
-              secret: {secretName: {{ .Values.secret }}, defaultMode: 0440, optional: true, items: [{key: db.dsn, path: db.dsn}, {key: db.ca, path: db.ca}, {key: registry.token, path: registry.token}]}
-            - {name: keys, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+              secret:
+                secretName: {{ .Values.secret }}
+                defaultMode: 0440
+                optional: true # for db.ca
+                items:
+                  - {key: issuer.pem, path: issuer.pem}
+                  - {key: db.dsn, path: db.dsn}
+                  - {key: db.ca, path: db.ca}
+                  - {key: registry.token, path: registry.token}
             - {name: tmp, emptyDir: {}}
             - {name: data, persistentVolumeClaim: {claimName: teahouse-backup}}
             {{- include "teahouse.items" .Values.nodes.extraVolumes | indent 12 }}

@@ -38,20 +38,14 @@ spec:
   template:
     {{- include "teahouse.pod" (list . .Values.gateways "teahouse-gateway" (list "kubernetes.io/hostname")) | nindent 4 }}
       terminationGracePeriodSeconds: 60
-      initContainers:
-        - name: keys
-          command: [/bin/teahouse-local, provision, --from, /secrets, --to, /keys/own, gateway/$(POD)]
-          env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
-          {{- include "teahouse.initContainer" . | nindent 10 }}
-        - name: operator
-          command: [/bin/teahouse-local, provision, --from, /secrets, --to, /keys/operator, admin/operator]
-          {{- include "teahouse.initContainer" . | nindent 10 }}
       containers:
         - name: gateway
           command:
             - /bin/teahouse-gateway
-            - --certs=/keys/own
-            - --token-public-file=/keys/own/session.pub
+            - --join=teahouse-node
+            - --join-token-file=/credentials/..data/gateway.token
+            - --data=/data/gateway
+            - --token-public-file=/credentials/..data/session.pub # follows a rotation, unlike the copy that a gateway gets when it joins
             - --registry=teahouse://teahouse-registry:8500
             - --registry-token-file=/credentials/..data/registry.token
             - --listen=0.0.0.0:7700
@@ -78,12 +72,15 @@ spec:
           {{- end }}
           {{- include "teahouse.container" . | nindent 10 }}
           ports: [{name: game, containerPort: 7700}, {name: status, containerPort: 7780}]
+          # The status port opens after the join, which waits for the nodes. A restart would only delay it.
+          startupProbe: {httpGet: {path: /livez, port: status}, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 900}
           livenessProbe: {httpGet: {path: /livez, port: status}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
           readinessProbe: {httpGet: {path: /readyz, port: status}, periodSeconds: 2, timeoutSeconds: 5}
           resources: {{ toJson .Values.gateways.resources }}
           volumeMounts:
-            - {name: keys, mountPath: /keys}
             - {name: credentials, mountPath: /credentials, readOnly: true}
+            - {name: operator, mountPath: /keys, readOnly: true}
+            - {name: data, mountPath: /data}
             {{- if (.Values.tls).secret }}
             - {name: tls, mountPath: /tls, readOnly: true}
             {{- end }}
@@ -92,10 +89,25 @@ spec:
             {{- end }}
             {{- include "teahouse.items" .Values.gateways.extraVolumeMounts | indent 12 }}
       volumes:
-        - {name: secrets, secret: {secretName: {{ .Values.secret }}, defaultMode: 0440}}
-        - name: credentials # not copied, so that a rotation needs no restart
-          secret: {secretName: {{ .Values.secret }}, defaultMode: 0440, items: [{key: registry.token, path: registry.token}, {key: status.token, path: status.token}]}
-        - {name: keys, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+        - name: credentials # gateways face the public, so they get no key that signs certificates or logins
+          secret:
+            secretName: {{ .Values.secret }}
+            defaultMode: 0440
+            items:
+              - {key: gateway.token, path: gateway.token}
+              - {key: session.pub, path: session.pub}
+              - {key: registry.token, path: registry.token}
+              - {key: status.token, path: status.token}
+        - name: operator
+          secret:
+            secretName: {{ .Values.secret }}
+            defaultMode: 0440
+            items:
+              - {key: operator.crt, path: operator/tls.crt}
+              - {key: operator.key, path: operator/tls.key}
+              - {key: operator-ca.crt, path: operator/ca.crt}
+              - {key: admin.token, path: operator/admin.token}
+        - {name: data, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
         {{- if (.Values.tls).secret }}
         - {name: tls, secret: {secretName: {{ (.Values.tls).secret }}, defaultMode: 0440}}
         {{- end }}

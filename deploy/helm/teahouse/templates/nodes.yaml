@@ -9,7 +9,7 @@ metadata:
   {{- end }}
 spec:
   clusterIP: None
-  publishNotReadyAddresses: true # a node that advertises its name must be reachable before it is ready
+  publishNotReadyAddresses: true # gateways join at this name, which a node answers before it is ready
   selector: {app: teahouse-node}
   ports: [{name: link, port: 7701}]
 ---
@@ -22,6 +22,7 @@ spec:
 ---
 apiVersion: apps/v1
 kind: StatefulSet
+{{- include "teahouse.checkSecret" . }}
 {{- include "teahouse.checkUpgrade" . }}
 metadata: {name: teahouse-node, labels: {{ include "teahouse.labels" . }} }
 spec:
@@ -34,18 +35,13 @@ spec:
   template:
     {{- include "teahouse.pod" (list . .Values.nodes "teahouse-node" (list "topology.kubernetes.io/zone" "kubernetes.io/hostname")) | nindent 4 }}
       terminationGracePeriodSeconds: {{ .Values.nodes.terminationGracePeriodSeconds | default 300 }}
-      initContainers:
-        - name: keys
-          command: [/bin/teahouse-local, provision, --from, /secrets, --to, /keys/own, node/$(POD)]
-          env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
-          {{- include "teahouse.initContainer" . | nindent 10 }}
       containers:
         - name: node
           # --expect is the number of nodes that bootstrap the cluster; it is ignored afterwards.
           command:
             - /bin/teahouse-node
-            - --certs=/keys/own
-            - --token-key-file=/keys/own/session.key
+            - --name=$(POD)
+            - --keys=/credentials/..data
             - --db=file:/credentials/..data/db.dsn
             - --registry=teahouse://teahouse-registry:8500
             - --registry-token-file=/credentials/..data/registry.token
@@ -54,6 +50,7 @@ spec:
             - --link=0.0.0.0:7701
             - --advertise=$(POD_IP) # after a restart, DNS caches would answer the pod's name with its old address
             - --zone=$(ZONE) # spreads a shard's replicas over zones
+            - --cores=$(MILLICORES)e-3 # the machine's other cores may belong to other pods
             - --status=0.0.0.0:7780
             - --status-token-file=/credentials/..data/status.token
             {{- with fromJson (include "teahouse.autoscaling" .) }}
@@ -65,7 +62,8 @@ spec:
           env:
             - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-            - {name: TEAHOUSE_IDLE_AFTER_DRAIN, value: "true"} # not a flag, which an image of 0.4.0 would reject
+            - {name: MILLICORES, valueFrom: {resourceFieldRef: {resource: requests.cpu, divisor: 1m}}}
+            - {name: TEAHOUSE_IDLE_AFTER_DRAIN, value: "true"}
             - {name: ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}} # Kubernetes 1.35 and newer; empty before
             {{- include "teahouse.items" .Values.nodes.extraEnv | indent 12 }}
           {{- with .Values.nodes.extraEnvFrom }}
@@ -78,17 +76,26 @@ spec:
           readinessProbe: {httpGet: {path: /readyz, port: status}, periodSeconds: 2, timeoutSeconds: 5}
           resources: {{ toJson .Values.nodes.resources }}
           volumeMounts:
-            - {name: keys, mountPath: /keys, readOnly: true}
             - {name: credentials, mountPath: /credentials, readOnly: true}
             - {name: data, mountPath: /data}
             - {name: tmp, mountPath: /tmp}
             {{- include "teahouse.items" .Values.nodes.extraVolumeMounts | indent 12 }}
       volumes:
-        - {name: secrets, secret: {secretName: {{ .Values.secret }}, defaultMode: 0440}}
-        - name: credentials # not copied, so that a rotation needs no restart
-          secret: {secretName: {{ .Values.secret }}, defaultMode: 0440, optional: true, items: [{key: db.dsn, path: db.dsn}, {key: db.ca, path: db.ca}, {key: registry.token, path: registry.token}, {key: status.token, path: status.token}]}
-        - {name: keys, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
-        - {name: tmp, emptyDir: {sizeLimit: 64Mi}}
+        - name: credentials # a node accepts the join token that is among its keys
+          secret:
+            secretName: {{ .Values.secret }}
+            defaultMode: 0440
+            optional: true # for db.ca
+            items:
+              - {key: issuer.pem, path: issuer.pem}
+              - {key: gateway.token, path: gateway.token}
+              - {key: session.key, path: session.key}
+              - {key: session.pub, path: session.pub}
+              - {key: db.dsn, path: db.dsn}
+              - {key: db.ca, path: db.ca}
+              - {key: registry.token, path: registry.token}
+              - {key: status.token, path: status.token}
+        - {name: tmp, emptyDir: {medium: Memory, sizeLimit: 64Mi}} # cluster-autoscaler evicts no pod that has one on disk
         {{- include "teahouse.items" .Values.nodes.extraVolumes | indent 8 }}
   volumeClaimTemplates:
     - metadata: {name: data}

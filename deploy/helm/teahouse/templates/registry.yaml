@@ -21,16 +21,12 @@ spec:
   selector: {matchLabels: {app: teahouse-registry}}
   template:
     {{- include "teahouse.pod" (list . $role "teahouse-registry" (list)) | nindent 4 }}
-      initContainers:
-        - name: keys
-          command: [/bin/teahouse-local, provision, --from, /secrets, --to, /keys/own, registry/registry]
-          {{- include "teahouse.initContainer" . | nindent 10 }}
       containers:
         - name: registry
           command:
             - /bin/teahouse-local
             - registry
-            - --certs=/keys/own
+            - --keys=/credentials/..data
             - --token-file=/credentials/..data/registry.token
             - --listen=0.0.0.0:8500
             {{- include "teahouse.items" $role.flags | indent 12 }}
@@ -45,12 +41,14 @@ spec:
           readinessProbe: {tcpSocket: {port: registry}}
           resources: {{ include "teahouse.smallResources" $role.resources }}
           volumeMounts:
-            - {name: keys, mountPath: /keys, readOnly: true}
             - {name: credentials, mountPath: /credentials, readOnly: true}
             {{- include "teahouse.items" $role.extraVolumeMounts | indent 12 }}
       volumes:
-        - {name: secrets, secret: {secretName: {{ .Values.secret }}, defaultMode: 0440}}
-        - name: credentials # not copied, so that a rotation needs no restart
-          secret: {secretName: {{ .Values.secret }}, defaultMode: 0440, items: [{key: registry.token, path: registry.token}]}
-        - {name: keys, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+        - name: credentials
+          secret:
+            secretName: {{ .Values.secret }}
+            defaultMode: 0440
+            items:
+              - {key: issuer.pem, path: issuer.pem}
+              - {key: registry.token, path: registry.token}
         {{- include "teahouse.items" $role.extraVolumes | indent 8 }}
