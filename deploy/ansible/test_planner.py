@@ -131,6 +131,9 @@ class WrongInventory(Case):
         self.write("main.py", b"")
         self.write("used/main.go", b"")
         self.write("used/data/authority.pem", b"")
+        for secret in ("issuer.pem", "node.token", "gateway.token"):
+            self.write(f"{secret}.project/main.go", b"")
+            self.write(f"{secret}.project/data/keys/{secret}", b"")
         self.changes()
         for name, value, text in [
             ("database", "", "SQLite serves one machine"),
@@ -171,6 +174,9 @@ class WrongInventory(Case):
             ("game", "bare", "run npm install"),
             ("game", "js", "install Node.js 26"),
             ("game", "used", "used/data has a cluster's keys"),
+            ("game", "issuer.pem.project", "keys has a cluster's keys"),
+            ("game", "node.token.project", "keys has a cluster's keys"),
+            ("game", "gateway.token.project", "keys has a cluster's keys"),
             ("check_matches", "never", "must be true or false"),
             ("game", ".", "move the inventory"),
         ]:

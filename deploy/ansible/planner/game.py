@@ -41,7 +41,7 @@ def contents(project: Path) -> list[Path]:
 
 def cluster_directories(project: Path) -> list[Path]:
     """Return the directories among the contents that hold a cluster's keys or database."""
-    private = ("authority.pem", "teahouse.db")
+    private = ("authority.pem", "issuer.pem", "node.token", "gateway.token", "teahouse.db")
     return sorted({path.parent for path in contents(project) if path.name in private})
 
 
