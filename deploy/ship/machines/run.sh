@@ -30,7 +30,7 @@ grep -qsx VERSION_CODENAME=bookworm /etc/os-release || skip "it needs Debian 12,
 [ -w /sys/fs/cgroup/systemd/cgroup.procs ] && [ -w /sys/fs/cgroup/unified/cgroup.procs ] || skip "it needs the hybrid cgroup layout"
 [ -e .git ] || skip "no git history, which lists the files of a release"
 needed=(ansible-playbook ssh rsync ip curl jq openssl node)
-if wanted 'cluster|takeover|embedded|fresh|domain|recovery|empty'; then needed+=(mariadbd redis-server consul); fi
+if wanted 'cluster|takeover|embedded|fresh|domain|recovery|autoscaling|empty'; then needed+=(mariadbd redis-server consul); fi
 for program in "${needed[@]}"; do
   command -v "$program" >/dev/null || skip "$program is not on PATH"
 done
