@@ -142,3 +142,23 @@ func TestDesertedNoMore(t *testing.T) {
 		t.Errorf("the player has %d ms to answer", due-r.now)
 	}
 }
+
+func TestTableIsUnattendedWithoutHalfOfItsPlayers(t *testing.T) {
+	r := abandoned(t, 0, 0)
+	for range 40 { // until auto-play has taken over
+		r.pass()
+	}
+	if !r.table.Unattended() {
+		t.Error("a table without players is attended")
+	}
+	r.attachAll()
+	for seat, want := range []bool{false, true} {
+		r.apply(detachCommand(uint32(seat), 0))
+		for range 40 {
+			r.pass()
+		}
+		if got := r.table.Unattended(); got != want {
+			t.Errorf("with %d of 4 players away, unattended is %t", seat+1, got)
+		}
+	}
+}

@@ -16,6 +16,9 @@ import (
 	"teahouse/pkg/game"
 )
 
+// signalCost is the load of one signal per second on the shared resources.
+const signalCost = 0.0005
+
 // world is a cluster with one game. Every step takes effect within a second.
 type world struct {
 	*Planner
@@ -26,12 +29,13 @@ type world struct {
 	nodes   map[string]*machine
 	steps   []string
 
-	tables []*seated
-	lastID uint64
-	line   []*style           // the tables that players wait for, oldest first
-	pace   map[uint32]float64 // by shard: a factor of its tables' pace; default 1
-	dice   *rand.Rand         // if set, moves come at random times
-	usual  *style
+	tables  []*seated
+	lastID  uint64
+	line    []*style           // the tables that players wait for, oldest first
+	pace    map[uint32]float64 // by shard: a factor of its tables' pace; default 1
+	matches map[uint32]float64 // by shard: the load of its correspondence matches
+	dice    *rand.Rand         // if set, moves come at random times
+	usual   *style
 
 	inForce  *coordpb.Headroom
 	counting bool
@@ -44,6 +48,8 @@ type style struct {
 	pace    float64       // a table's moves per second, if none has to wait
 	effort  float64       // of a move; 1 takes a node 1/speed seconds
 	opening time.Duration // without moves
+	signals float64       // per second
+	away    bool          // auto-play makes the moves
 }
 
 type seated struct {
@@ -65,7 +71,7 @@ type machine struct {
 func newWorld(game string, led int, speeds ...float64) *world {
 	w := &world{
 		now: time.Unix(1000, 0), game: game, cluster: placement.Cluster{Led: led, Replicas: 3},
-		nodes: make(map[string]*machine), pace: make(map[uint32]float64),
+		nodes: make(map[string]*machine), pace: make(map[uint32]float64), matches: make(map[uint32]float64),
 	}
 	w.elect()
 	w.usual = w.style("usual", 2, 1)
@@ -215,10 +221,16 @@ func (w *world) report(name string) *linkpb.Usage {
 			moves = poisson(w.dice, moves)
 		}
 		if busy := moves * t.effort / m.speed; moves > 0 {
-			r.Tables = append(r.Tables, &linkpb.TableUse{Table: uint64(t.id), Busy: float32(busy), Moves: float32(moves)})
+			r.Tables = append(r.Tables, &linkpb.TableUse{Table: uint64(t.id), Busy: float32(busy), Moves: float32(moves), Unattended: t.away})
 			*r.Latest += busy
 		} else if w.now.Sub(t.since) <= time.Second { // it has been set up
 			r.Tables = append(r.Tables, &linkpb.TableUse{Table: uint64(t.id), Busy: 1e-6})
+		}
+	}
+	for _, s := range w.cluster.Shards {
+		if busy := w.matches[s.ID]; busy > 0 && s.Replicas[0] == name {
+			r.Tables = append(r.Tables, &linkpb.TableUse{Table: uint64(game.MakeTableID(game.GroupID(s.ID), 1<<30)), Busy: float32(busy), Moves: 1})
+			*r.Latest += busy
 		}
 	}
 	weight := 1 - math.Exp(-1/price.Memory.Seconds())
@@ -229,6 +241,13 @@ func (w *world) report(name string) *linkpb.Usage {
 	if w.game != "" {
 		r.Workers, shared = 1, &linkpb.Resource{Name: "CPU", Latest: new(0.0)}
 		u.Resources = []*linkpb.Resource{shared, r}
+	}
+	for _, t := range tables {
+		if t.signals > 0 {
+			busy := t.signals * signalCost
+			shared.Tables = append(shared.Tables, &linkpb.TableUse{Table: uint64(t.id), Busy: float32(busy), Signals: float32(t.signals), Unattended: t.away})
+			*shared.Latest += busy
+		}
 	}
 	if m.hostLoad > shared.Busy {
 		shared.Name, shared.Contended, shared.Waiting, shared.Busy = "CPU wait", true, m.hostLoad-shared.Busy, m.hostLoad

@@ -153,6 +153,30 @@ func TestSignalsCountForTheirTable(t *testing.T) {
 	})
 }
 
+func TestUnattendedTablesAndStoredDataAreReported(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		meter := measure(second{cores: 1}, 0)
+		meter.cfg.Stored = func() Stored { return Stored{map[uint32]float64{2: 0.5}, 10, 40} }
+		id := game.MakeTableID(1, 1)
+		for _, unattended := range []bool{true, false} {
+			meter.Called("quiz", id, ms, true)
+			if unattended {
+				meter.Unattended(id)
+			}
+			time.Sleep(time.Second)
+			meter.sample()
+			for _, r := range meter.Report().Resources {
+				if len(r.Tables) != 1 || r.Tables[0].Unattended != unattended {
+					t.Errorf("%s has %v, want unattended %t", r.Name, r.Tables, unattended)
+				}
+			}
+		}
+		if u := meter.Report(); u.MatchMemory[2] != 0.5 || u.ObjectBytes != 10 || u.ObjectSpace != 40 {
+			t.Errorf("the report is %v", u)
+		}
+	})
+}
+
 func TestAveragesAndStaleness(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		if r := measure(second{cores: 1}, 0).Report(); r != nil {

@@ -17,6 +17,8 @@ const (
 	saturated = 0.9
 	// unknownMove is the worker's time that a script's move is assumed to take until it is measured.
 	unknownMove = 25 * time.Millisecond
+	// forgotten is an average number of tables that no longer counts.
+	forgotten = 0.001
 	// MaxAccounts bounds the accounts of a budget in the log, because players choose the sizes of rooms. The tables of any other kind
 	// are charged as if it had never run.
 	MaxAccounts = 128
@@ -70,7 +72,7 @@ func (p *Pool) restore(now time.Time, b *coordpb.Budget) {
 func (p *Pool) account(k ledger.Kind) *account {
 	i, found := slices.BinarySearchFunc(p.accounts, k, func(a *account, k ledger.Kind) int { return a.kind.Compare(k) })
 	if !found {
-		p.accounts = slices.Insert(p.accounts, i, &account{kind: k, shards: make(map[uint32]int), average: make(map[uint32]float64)})
+		p.accounts = slices.Insert(p.accounts, i, &account{kind: k, average: make(map[uint32]float64)})
 	}
 	return p.accounts[i]
 }
@@ -83,19 +85,26 @@ func (p *Pool) observe(t tick, f Facts, census map[uint32]map[ledger.Kind]int) {
 		p.read(t, f, n, seen)
 	}
 	p.compareNodes(f)
-	reported := func(shard uint32) bool { return resource(f.Usage[f.Leaders[shard]], p.Game) != nil }
-	served := make(map[string]float64) // by node
+	reported := make(map[uint32]bool)           // by shard
+	served := make(map[string]float64)          // by node
+	tables := make(map[*account]map[uint32]int) // by shard
 	for _, placed := range f.Cluster.Shards {
 		id, s := placed.ID, p.Shards[placed.ID]
-		if reported(id) {
+		reported[id] = resource(f.Usage[f.Leaders[id]], p.Game) != nil
+		if reported[id] {
 			t.average(&s.measured, seen.live[id])
 			t.average(&s.Matches, seen.matches[id])
 			served[f.Leaders[id]] += s.measured + s.Matches
 		}
-		for k := range census[id] {
-			if k.In(p.Game) {
-				p.account(k).used = t.now
+		for k, n := range census[id] {
+			if !k.In(p.Game) {
+				continue
 			}
+			a := p.account(k)
+			if tables[a] == nil {
+				tables[a] = make(map[uint32]int)
+			}
+			tables[a][id], a.used = n, t.now
 		}
 	}
 	behind := make(map[string]bool)
@@ -106,7 +115,7 @@ func (p *Pool) observe(t tick, f Facts, census map[uint32]map[ledger.Kind]int) {
 	}
 	playing := p.countPlaying(t.now, f)
 	for _, a := range p.accounts {
-		covered, watched := a.count(t, census, reported)
+		covered, watched := a.count(t, tables[a], reported)
 		if a.tables > 0 && a.laps == nil {
 			p.inherit(t.now, a, f.Offers)
 		}
@@ -141,19 +150,26 @@ func (p *Pool) list(f Facts) {
 	p.Nodes, p.Shards = nodes, shards
 }
 
-// count updates the kind's tables, and returns how many are on shards with a report. A report lags, so a new table is not watched yet.
-func (a *account) count(t tick, census map[uint32]map[ledger.Kind]int, reported func(shard uint32) bool) (covered, watched int) {
+// count updates the kind's tables from their numbers by shard, and returns how many are on shards with a report. A report lags, so a
+// new table is not watched yet.
+func (a *account) count(t tick, shards map[uint32]int, reported map[uint32]bool) (covered, watched int) {
+	for id, average := range a.average {
+		if _, exists := reported[id]; !exists || shards[id] == 0 && average < forgotten {
+			delete(a.average, id)
+		} else if reported[id] {
+			a.average[id] -= t.weight * average
+		}
+	}
 	a.tables = 0
-	for id, kinds := range census {
-		tables := kinds[a.kind]
-		if reported(id) {
-			a.average[id] += t.weight * (float64(tables) - a.average[id])
+	for id, tables := range shards {
+		a.tables += tables
+		if reported[id] {
+			a.average[id] += t.weight * float64(tables)
 			covered += tables
 			watched += min(tables, a.shards[id])
 		}
-		a.shards[id] = tables
-		a.tables += tables
 	}
+	a.shards = shards
 	return covered, watched
 }
 
@@ -188,17 +204,21 @@ func (p *Pool) charge(a *account) float64 {
 
 // book sums up the tables of each shard. Measurements shift work between the shards, and may raise its sum, but never lower it.
 func (p *Pool) book(saturates func(shard uint32) bool) {
+	for _, s := range p.Shards {
+		*s = Shard{measured: s.measured, Matches: s.Matches}
+	}
+	for _, a := range p.accounts {
+		charge := p.charge(a)
+		for id, tables := range a.shards {
+			p.Shards[id].Add(&Shard{Tables: tables, Booked: a.price * float64(tables), Charged: charge * float64(tables)})
+		}
+		for id, tables := range a.average {
+			p.Shards[id].expected += a.price * tables
+		}
+	}
 	var expected, measured float64
 	for _, id := range slices.Sorted(maps.Keys(p.Shards)) {
 		s := p.Shards[id]
-		*s = Shard{measured: s.measured, Matches: s.Matches}
-		for _, a := range p.accounts {
-			tables := a.shards[id]
-			s.Tables += tables
-			s.Booked += a.price * float64(tables)
-			s.Charged += p.charge(a) * float64(tables)
-			s.expected += a.price * a.average[id]
-		}
 		if saturates(id) {
 			s.expected = min(s.expected, s.measured)
 		}

@@ -13,7 +13,7 @@ const (
 	// A new node takes a minute or more to help, and then stays for ShrinkAfter. So work without a price counts once it has lasted for
 	// unpricedFor. What live tables take beyond their prices, as under auto-play during an outage, must last for excessFor: if their
 	// players cause it, the prices follow sooner.
-	unpricedFor, excessFor = 15 * time.Second, time.Minute
+	unpricedFor, excessFor = 15 * time.Second, 5 * time.Minute
 	// storeFull is the part of a node's room for matches or objects from which it counts as full, because they are not spread evenly.
 	storeFull = 0.8
 )

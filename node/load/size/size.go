@@ -112,10 +112,9 @@ func (p *Planner) Decide(now time.Time, s State, f Facts) (State, Reason) {
 	}
 
 	// An autoscaler may count a dead node among those that it runs, as a StatefulSet does, and stop a healthy one instead. The count
-	// therefore does not fall into the places of missing nodes. It rises for them only if the spare does not cover them.
+	// therefore does not fall into the places of missing nodes. It rises for those that are not replaced in time.
 	missing := max(0, min(f.Members-f.Running+s.Lost, s.Count-f.Running))
-	stillMissing := p.missing.least(now, float64(missing), replacedWithin)
-	needed := nodesFor(f.Demand + max(0, stillMissing-spare))
+	needed := nodesFor(f.Demand + p.missing.least(now, float64(missing), replacedWithin))
 	// Catching up is work that looks like demand, and more nodes would add to it. Meanwhile the spare absorbs an excess.
 	absorbed := f.CatchingUp && f.Demand <= float64(s.Count)
 	if !absorbed {

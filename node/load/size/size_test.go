@@ -17,6 +17,7 @@ type cluster struct {
 	reason  Reason
 	obeys   bool  // an autoscaler follows the count at once
 	dead    int   // members that do not run
+	broken  int   // the autoscaler's machines that cannot start
 	counts  []int // every count so far, without repetitions
 }
 
@@ -35,7 +36,7 @@ func (c *cluster) run(demand float64, d time.Duration) {
 		c.state, c.reason = c.planner.Decide(c.now, c.state, c.Facts)
 		c.counts = slices.Compact(append(c.counts, c.state.Count))
 		if c.obeys {
-			c.Running = c.state.Count
+			c.Running = c.state.Count - c.broken
 		}
 	}
 }
@@ -156,4 +157,83 @@ func TestANewLeaderContinues(t *testing.T) {
 	c.want(t, 5, Recent)
 	c.run(0, 2*stepPause)
 	c.want(t, 3, AtMinimum)
+}
+
+// In a StatefulSet a dead node keeps its place, also after the cluster has evicted it.
+func TestDoesNotFallIntoThePlaceOfADeadNode(t *testing.T) {
+	c := newCluster(5)
+	c.run(3.5, time.Minute)
+	c.Running, c.dead, c.broken = 4, 1, 1
+	c.run(0, time.Hour)
+	c.want(t, 4, Replicating)
+
+	c.dead = 0
+	c.run(0, time.Hour)
+	c.elect()
+	c.run(0, time.Hour)
+	c.want(t, 4, Replicating)
+	if c.state.Lost != 1 {
+		t.Errorf("%d nodes are lost, want 1", c.state.Lost)
+	}
+
+	c.broken = 0
+	c.run(0, DefaultShrinkAfter+2*time.Second)
+	c.want(t, 3, AtMinimum)
+	if c.state.Lost != 0 {
+		t.Errorf("%d nodes are lost after its return", c.state.Lost)
+	}
+}
+
+func TestFallsOnceADeadNodeIsReplaced(t *testing.T) {
+	c := newCluster(4)
+	c.dead = 1
+	c.run(0, 2*DefaultShrinkAfter)
+	c.dead = 0
+	c.run(0, time.Second)
+	c.want(t, 3, AtMinimum)
+	if c.state.Lost != 0 {
+		t.Errorf("%d nodes are lost", c.state.Lost)
+	}
+}
+
+func TestRisesForDeadNodesThatAreNotReplaced(t *testing.T) {
+	c := newCluster(6)
+	c.obeys = false
+	c.run(4.5, time.Minute)
+	c.Running, c.dead = 4, 2
+	c.run(4.5, replacedWithin-time.Second)
+	c.want(t, 6, Needed)
+	c.run(4.5, time.Hour)
+	c.want(t, 8, Replicating)
+}
+
+func TestNodesThatNeverStartedAreNotLost(t *testing.T) {
+	c := newCluster(4)
+	c.obeys = false
+	c.run(8, time.Minute)
+	c.Running = 3
+	c.run(8, time.Minute)
+	c.Running = 5
+	c.run(8, time.Minute)
+	if c.state.Lost != 1 {
+		t.Errorf("%d nodes are lost, want 1", c.state.Lost)
+	}
+}
+
+func TestExplanations(t *testing.T) {
+	d := Demand{Seated: 2, Waiting: 1.5, Resource: "its CPU"}
+	const need = "the players need 3.5 nodes, 1.5 of them for those who wait"
+	for reason, want := range map[Reason]string{
+		Measuring:   "the load is being measured",
+		AtMinimum:   "the minimum; " + need,
+		Needed:      need + ", and one is spare; the scarcest resource is its CPU",
+		Recent:      need + "; it falls once they have needed clearly fewer for 1m0s",
+		Surplus:     need + "; it falls further once no more nodes run than are wanted",
+		Replicating: need + "; it falls once every wanted node runs and all replicas and objects are in place",
+		Falling:     need + "; it falls by one at a time",
+	} {
+		if got := Explain(reason, d, time.Minute); got != want {
+			t.Errorf("%s: %q", reason, got)
+		}
+	}
 }

@@ -19,6 +19,7 @@ import (
 const (
 	minBoot, maxBoot = 20, 2 * minute
 	stopWait         = 4 * minute
+	zones, ledShards = 3, 2
 )
 
 type phase int
@@ -31,49 +32,53 @@ const (
 
 // machine is a node's name, with its process and its disk.
 type machine struct {
-	name   string
-	server raftgroup.ServerID
-	phase  phase
-	bootAt int // when booting ends
-	termAt int // when it got SIGTERM; 0 = it has not
+	name, zone  string
+	server      raftgroup.ServerID
+	phase       phase
+	bootAt      int  // when booting ends
+	termAt      int  // when it got SIGTERM; 0 = it has not
+	brokenUntil int  // it cannot start before
+	returns     bool // it starts by itself then
 
 	run                       uint64
 	graceful, rejoined, going bool   // as in placement.Report
 	objects                   uint64 // one bit for each part of the objects
 
-	load   float64 // may exceed 1
-	seated int     // at the tables that it leads
-	work   work
-	usage  *linkpb.Resource
+	seated int // the players who play at the tables that it leads
+	work   [resources]work
+	busy   [resources]float64 // averages
+	usage  *linkpb.Usage
 }
 
-func release() *linkpb.Versions {
+func (w *world) release() *linkpb.Versions {
 	levels := versions.Levels()
-	return &linkpb.Versions{MinLevel: levels.Min, MaxLevel: levels.Max, Games: []*linkpb.GameVersion{{Name: gameName, Newest: 1}}}
+	return &linkpb.Versions{MinLevel: levels.Min, MaxLevel: levels.Max, Games: []*linkpb.GameVersion{{Name: gameName, Newest: uint32(w.version)}}}
 }
 
 func newWorld(t *testing.T, s scenario) *world {
 	w := &world{
 		scenario: s, t: t, rng: rand.New(rand.NewPCG(s.seed, 0)), state: state.New(),
 		servers: make(map[raftgroup.ServerID]*machine), groups: make(map[game.GroupID]*group),
+		fate: rand.New(rand.NewPCG(s.seed, 1)), events: make(map[string]int), players: players{version: 1, cost: moveCost},
 	}
-	level := versions.Levels().Max
-	birth := &coordpb.Birth{Cluster: "days", LedShards: 2, Replicas: 3, Level: level}
+	birth := &coordpb.Birth{Cluster: "days", LedShards: ledShards, Replicas: 3, Level: versions.Levels().Max}
 	for range 3 {
 		m := w.addMachine()
 		m.objects = allObjects
 		w.startProcess(m)
-		birth.Members = append(birth.Members, &linkpb.Member{Name: m.name, Server: string(m.server), Versions: release()})
+		birth.Members = append(birth.Members, &linkpb.Member{Name: m.name, Server: string(m.server), Zone: m.zone, Versions: w.release()})
 	}
-	settings := state.Settings{Queues: queues(), Limits: state.Limits{Idle: 100}}.WithDefaults().Message(level)
 	w.must(&coordpb.Command{Body: &coordpb.Command_Birth{Birth: birth}})
-	w.must(&coordpb.Command{Body: &coordpb.Command_TookOver{TookOver: &coordpb.TookOver{Node: "node-1", Settings: settings}}})
+	w.must(&coordpb.Command{Body: &coordpb.Command_TookOver{TookOver: &coordpb.TookOver{Node: "node-1", Settings: w.settings()}}})
 	w.groups[game.Coordinator] = newGroup(w.view.Wanted(game.Coordinator))
 	return w
 }
 
 func (w *world) addMachine() *machine {
-	m := &machine{name: fmt.Sprint("node-", len(w.machines)+1)}
+	m := &machine{name: fmt.Sprint("node-", len(w.machines)+1), phase: gone}
+	if w.zoned {
+		m.zone = fmt.Sprint(len(w.machines) % zones)
+	}
 	w.machines = append(w.machines, m)
 	w.emptyDisk(m)
 	return m
@@ -106,61 +111,6 @@ func (w *world) those(p phase) (found []*machine) {
 		}
 	}
 	return found
-}
-
-// autoscale only starts processes and sends SIGTERM.
-func (w *world) autoscale() {
-	wanted := int(w.state.NodesWanted().GetCount())
-	if w.now%15 != 0 || wanted == 0 {
-		return
-	}
-	have := len(w.those(booting)) + len(w.those(running))
-	for range wanted - have {
-		w.startAny()
-	}
-	for range len(w.those(running)) - wanted {
-		w.stopAny()
-	}
-}
-
-// startAny starts a machine under a new name, or under an old one with its disk or with none.
-func (w *world) startAny() {
-	var m *machine
-	if old := w.those(gone); len(old) > 0 && w.rng.IntN(4) > 0 {
-		m = old[w.rng.IntN(len(old))]
-		if w.rng.IntN(2) == 0 {
-			w.emptyDisk(m)
-		}
-	} else {
-		m = w.addMachine()
-	}
-	m.phase, m.bootAt = booting, w.now+w.between(minBoot, maxBoot)
-}
-
-// stopAny sends SIGTERM to a node. It spares the last, because stopping all is the way to stop a cluster.
-func (w *world) stopAny() bool {
-	candidates := w.those(running)
-	if len(candidates) < 2 {
-		return false
-	}
-	candidates[w.rng.IntN(len(candidates))].termAt = w.now
-	w.figures.stops++
-	return true
-}
-
-// crashAny kills a node, which restarts. Only a cluster that has all its copies may also lose the machine.
-func (w *world) crashAny() {
-	candidates := w.those(running)
-	if len(candidates) < 2 {
-		return
-	}
-	m, forGood := candidates[w.rng.IntN(len(candidates))], w.replicated() && w.rng.IntN(2) == 0
-	m.phase, m.bootAt, m.graceful = booting, w.now+w.between(5, maxBoot), false
-	if forGood {
-		m.phase = gone
-		w.emptyDisk(m)
-	}
-	w.figures.crashes++
 }
 
 func (w *world) runMachines() {
@@ -198,13 +148,13 @@ func (w *world) join(m *machine) bool {
 		m.rejoined = !m.graceful
 		w.emptyDisk(m)
 	}
-	replace := &coordpb.Replace{Name: m.name, Server: string(m.server), Fresh: true, Versions: release()}
+	replace := &coordpb.Replace{Name: m.name, Server: string(m.server), Fresh: true, Zone: m.zone, Versions: w.release()}
 	return w.try(&coordpb.Command{Body: &coordpb.Command_Replace{Replace: replace}}).Code == wirepb.Code_OK
 }
 
 func (w *world) startProcess(m *machine) {
 	w.runs++
-	m.phase, m.run, m.going, m.usage = running, w.runs, false, new(linkpb.Resource)
+	m.phase, m.run, m.going, m.usage, m.busy = running, w.runs, false, nil, [resources]float64{}
 	for _, g := range w.groups {
 		if g.has(m.server) {
 			g.behind[m.server] = 3

@@ -18,13 +18,18 @@ import (
 	"teahouse/pkg/game"
 )
 
-const giveUpAfter = 10 * time.Minute
+const (
+	giveUpAfter = 10 * time.Minute
+	// restingPlans is the time after a plan without a step while nobody waits. The real leader plans more often, which would take most of the test.
+	restingPlans = 5
+)
 
 // leader is one term of the coordinator's leader. It calls the planners as the packages membership and load do.
 type leader struct {
-	server raftgroup.ServerID
-	health placement.Health
-	load   *decide.Planner
+	server  raftgroup.ServerID
+	health  placement.Health
+	plansAt int
+	load    *decide.Planner
 }
 
 func (w *world) lead() {
@@ -43,9 +48,13 @@ func (w *world) lead() {
 	w.arrange()
 	reports := w.reports()
 	w.decide(reports)
-	for range 3 {
-		if !w.plan(reports) {
-			break
+	for steps := 0; steps < 3 && w.now >= w.leader.plansAt; steps++ {
+		if w.plan(reports) {
+			continue
+		}
+		w.leader.plansAt = w.now + restingPlans
+		if len(w.line) > 0 {
+			w.leader.plansAt = w.now + 1
 		}
 	}
 }
@@ -70,7 +79,7 @@ func (w *world) decide(reports map[string]*placement.Report) {
 	}
 	for _, member := range w.view.Members.Members {
 		if id := raftgroup.ServerID(member.Server); w.up(id) {
-			f.Usage[member.Name] = &linkpb.Usage{Resources: []*linkpb.Resource{w.servers[id].usage}}
+			f.Usage[member.Name] = w.servers[id].usage
 		}
 	}
 	for _, r := range reports {
