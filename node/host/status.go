@@ -76,7 +76,7 @@ type Status struct {
 
 	Load *Load `json:"load,omitempty"` // nil = not measured
 
-	NodesWanted *uint32 `json:"nodes_wanted,omitempty" help:"The number of nodes that carries the seated and the waiting players with one node spare, and at least 3. Scale by the maximum over all nodes. A node that does not know it exports none."`
+	NodesWanted *uint32 `json:"nodes_wanted,omitempty" help:"The number of nodes that carries the seated and the waiting players, all other lasting work and the stored matches and objects with one node spare, and at least 3. It keeps a place for each dead node that has not been replaced. Scale by the maximum over all nodes. A node that does not know it exports none."`
 
 	Health    membership.Stats `json:"health"`
 	Queues    Queues           `json:"queues"`
