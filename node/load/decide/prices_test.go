@@ -49,9 +49,11 @@ func TestAutoPlaySetsNoPrice(t *testing.T) {
 	if !strings.HasPrefix(w.shortages(), "true") {
 		t.Errorf("auto-play fills the nodes, but: %q", w.shortages())
 	}
-	w.watch(2 * time.Minute)
-	w.needs(t, 3.09) // by now more nodes would help
 	w.priced(t, w.usual, 0.0125)
+	w.watch(2 * time.Minute)
+	if d := w.latest.Demand; d.Seated < 2.5 {
+		t.Errorf("auto-play has filled the nodes for six minutes, but the demand is %+v", d)
+	}
 }
 
 func TestShortRushSetsNoPrice(t *testing.T) {

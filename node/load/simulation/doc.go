@@ -5,5 +5,5 @@
 // are the real ones. Players, load, elections and the copying of replicas and objects are modelled. A seed draws the game, the
 // autoscaler, the zones and the events of each day:
 //
-//	go test ./node/load/simulation -v -first 101 -seeds 8 -hours 24
+//	go test ./node/load/simulation -v -first 101 -seeds 8 -hours 12
 package simulation
