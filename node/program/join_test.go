@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/spf13/pflag"
@@ -112,12 +113,21 @@ func TestStopWhileThereIsNoRoute(t *testing.T) {
 	if _, err := prepared(t.Context(), t, "--init --db sqlite:db"); err != nil {
 		t.Fatal(err)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
-	defer cancel()
-	cfg, err := prepared(ctx, t, "--db mysql:u@tcp(127.0.0.1:99999)/t") // no route has such a port
-	if err != nil || ctx.Err() == nil || cfg.LinkListen != "127.0.0.1:0" {
-		t.Errorf("it has not waited, and listens at %s: %v", cfg.LinkListen, err)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		var log strings.Builder
+		j := parsed(t, "--db mysql:u@tcp(127.0.0.1:99999)/t") // no route has such a port
+		j.cfg.Logger = slog.New(slog.NewTextHandler(&log, nil))
+		if err := j.prepare(ctx); err != nil || ctx.Err() == nil || j.cfg.LinkListen != "127.0.0.1:0" || strings.Count(log.String(), "waiting for a route") != 1 {
+			t.Errorf("it has not waited, and listens at %s: %v\n%s", j.cfg.LinkListen, err, &log)
+		}
+		log.Reset()
+		j.cfg.Database = "sqlite:db"
+		if err := j.prepare(t.Context()); err != nil || !strings.Contains(log.String(), "other machines cannot join") {
+			t.Errorf("on loopback: %v\n%s", err, &log)
+		}
+	})
 }
 
 func TestNodeWithCertificateKeepsItsName(t *testing.T) {

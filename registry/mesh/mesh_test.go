@@ -298,6 +298,34 @@ func TestConnectionsOfOneNameAreLimited(t *testing.T) {
 	})
 }
 
+func TestPeerThatDoesNotReadIsDropped(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		own, other := net.Pipe()
+		defer other.Close()
+		began := time.Now()
+		send(t.Context(), own, func() (entries, <-chan struct{}) { return nil, nil })
+		if time.Since(began) != silenceLimit {
+			t.Errorf("after %v", time.Since(began))
+		}
+	})
+}
+
+func TestNodesListIsChecked(t *testing.T) {
+	node, valid := source{peer: peer.Identity{Role: peer.RoleNode, Name: "n"}}, entry{Instance: registry.Instance{ID: "g", Name: "g", Role: registry.RoleGateway}}
+	if !node.mayReport(valid, maxListed-1) || node.mayReport(valid, maxListed) || node.mayReport(entry{}, 0) {
+		t.Error("a node may list too much, too little, or an invalid entry")
+	}
+	own := entry{Instance: registry.Instance{ID: "n", Name: "n", Role: registry.RoleNode, Server: "n-disk"}}
+	if node.accepted = true; !node.mayReport(own, 0) || node.mayReport(own, 1) {
+		t.Error("a node may not register exactly one entry")
+	}
+	run(t, func(c *cluster) {
+		if _, err := c.start("n1").mesh.Watch(c.Context(), "dealer"); err == nil {
+			c.Error("an unknown role can be watched")
+		}
+	})
+}
+
 type recording struct {
 	net.Conn
 	io.Reader

@@ -41,6 +41,7 @@ type cluster struct {
 	off       time.Duration // for how long all nodes have been off
 	down      bool          // the database
 	noLeader  bool
+	busy      bool
 	level     uint32
 	holders   map[string]holder
 	manual    bool
@@ -225,6 +226,10 @@ func (c *cluster) AskLeader(_ context.Context, method string, req, reply proto.M
 }
 
 func (c *cluster) Answer(reply service.Reply, job func(service.Reply)) error {
+	var busy bool
+	if c.set(func() { busy = c.busy }); busy {
+		return errors.New("busy")
+	}
 	job(reply)
 	return nil
 }

@@ -180,6 +180,7 @@ func TestRefusals(t *testing.T) {
 func TestJoinWaitsAndSaysWhy(t *testing.T) {
 	for want, obstruct := range map[string]func(c *cluster, on bool){
 		"has no reachable leader": func(c *cluster, on bool) { c.noLeader = on },
+		"no reachable leader":     func(c *cluster, on bool) { c.busy = on },
 		"cannot use its database": func(c *cluster, on bool) { c.down = on },
 		"admin admit waiting":     func(c *cluster, on bool) { c.manual = on },
 		"admin level raise":       func(c *cluster, on bool) { c.level = map[bool]uint32{true: 17, false: 18}[on] },

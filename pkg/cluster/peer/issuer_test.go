@@ -71,7 +71,7 @@ func leafOf(t *testing.T, ca *Authority, role string) *x509.Certificate {
 func TestIssuerMakesNoOperator(t *testing.T) {
 	for name, root := range map[string]*Authority{"from keygen": authority(t, "c"), "that allows intermediates": subordinate(t, nil)} {
 		i := issuerOf(t, root)
-		if _, err := i.Credentials(RoleAdmin, "operator", nil); err == nil {
+		if _, err := i.Certify(RoleAdmin, "operator", make(ed25519.PublicKey, ed25519.PublicKeySize)); err == nil {
 			t.Errorf("root %s: the issuer has made an operator's credentials", name)
 		}
 		// The holder of the issuer's key signs by hand. These only parse the certificates, and trust their own signer.
@@ -235,6 +235,12 @@ func TestShortLifeIsNoCauseForAWarning(t *testing.T) {
 	creds, err := Load(dir, slog.New(slog.NewTextHandler(&log, nil)))
 	if err != nil || !creds.Issued() || log.Len() > 0 {
 		t.Errorf("%v, %s", err, &log)
+	}
+	ending, _ := root.Issue(RoleGateway, "g", IssuedLife)
+	byHand, _ := ending.Credentials()
+	byHand.log = slog.New(slog.NewTextHandler(&log, nil))
+	if byHand.Self() != creds.Self() || byHand.Issued() || strings.Count(log.String(), "expires soon") != 1 {
+		t.Errorf("a certificate that nobody renews: %s", &log)
 	}
 	if who, err := i.Signed(creds.current().chain[0]); err != nil || who != creds.Self() || Claimed(root.cert) != (Identity{}) {
 		t.Errorf("signed for %v, %v", who, err)
