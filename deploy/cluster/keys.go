@@ -144,15 +144,13 @@ func (k Keys) Provision(to, role, name string, life time.Duration) error {
 			return fmt.Errorf("cluster: %w", err)
 		case !info.Mode().IsRegular(), f.Name() == peer.AuthorityFile, role != peer.RoleNode && (f.Name() == token.SecretFile || strings.HasPrefix(f.Name(), "db.")):
 			continue
-		case f.Name() == peer.IssuerFile, file == enroll.Keys(k).Token(peer.RoleNode), file == enroll.Keys(k).Token(peer.RoleGateway):
-			continue
 		case role != peer.RoleGateway && f.Name() == ticketKeysFile, role != peer.RoleAdmin && f.Name() == operatorsTokenFile:
 			continue
 		case slices.Contains(bundle.Files(), f.Name()):
 			return fmt.Errorf("cluster: %s: this name is reserved for the process's own certificate; give the file another name", file)
 		}
 		text, err := os.ReadFile(file)
-		if err == nil {
+		if err == nil && !enroll.AdmitsProcesses(text) {
 			err = durable.Replace(filepath.Join(to, f.Name()), text, 0o600)
 		}
 		if err != nil {

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"teahouse/pkg/cluster/enroll"
 	"teahouse/pkg/cluster/peer"
 )
 
@@ -97,5 +98,32 @@ func TestProvisionWithoutAuthority(t *testing.T) {
 	}
 	if err := keys.Provision(to, peer.RoleNode, "two", time.Hour); !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("a process without a certificate: %v", err)
+	}
+}
+
+func TestProvisionPassesOnNoIssuerOrJoinToken(t *testing.T) {
+	keys, err := MakeKeys(filepath.Join(t.TempDir(), "keys"), "")
+	if err == nil {
+		err = enroll.Keys(keys).AddIssuer()
+	}
+	for from, to := range map[string]string{peer.IssuerFile: "old.pem", "node.token": "today.token"} {
+		if err == nil {
+			err = os.Link(filepath.Join(string(keys), from), filepath.Join(string(keys), to))
+		}
+	}
+	own := filepath.Join(t.TempDir(), "own")
+	if err == nil {
+		err = keys.Provision(own, peer.RoleGateway, "gateway-1", peer.Life)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	files, _ := os.ReadDir(own)
+	var names []string
+	for _, f := range files {
+		names = append(names, f.Name())
+	}
+	if got := strings.Join(names, " "); got != "ca.crt registry.token session.pub status.token tls.crt tls.key" {
+		t.Errorf("a gateway has %s", got)
 	}
 }

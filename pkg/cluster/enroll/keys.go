@@ -11,6 +11,7 @@ import (
 
 	"teahouse/pkg/base/durable"
 	"teahouse/pkg/base/keyfile"
+	"teahouse/pkg/base/textfile"
 	"teahouse/pkg/cluster/peer"
 	"teahouse/pkg/cluster/token"
 )
@@ -103,6 +104,14 @@ func (k Keys) Tokens() (tokens []Token, err error) {
 		tokens = append(tokens, t)
 	}
 	return tokens, nil
+}
+
+// AdmitsProcesses reports whether a file has an issuer or a join token, whatever it is named.
+func AdmitsProcesses(content []byte) bool {
+	text, _ := textfile.Secret("", content) // a file that is not text is neither
+	_, notIssuer := peer.ParseIssuer([]byte(text))
+	_, notToken := ParseToken(text)
+	return notIssuer == nil || notToken == nil
 }
 
 type file struct {

@@ -130,3 +130,12 @@ func TestOnlyItsKeyGetsADerivedName(t *testing.T) {
 		t.Errorf("%s, %v", name, err)
 	}
 }
+
+func TestFilesThatAdmitProcesses(t *testing.T) {
+	keys := newKeys(t)
+	for file, want := range map[string]bool{keys.path(peer.IssuerFile): true, keys.Token(peer.RoleGateway): true, keys.SessionPublic(): false} {
+		if text, err := os.ReadFile(file); err != nil || AdmitsProcesses(text) != want {
+			t.Errorf("%s: %v", file, err)
+		}
+	}
+}
