@@ -98,12 +98,12 @@ func (c *Config) AddTableFlags(f *pflag.FlagSet) {
 	setting.Cluster(f, setting.Uncompared, "bots-after")
 	setting.ZeroMeans(f, "password-memory", "19")
 	setting.ZeroMeans(f, "password-passes", "2")
-	setting.ZeroMeans(f, "archive-after", time.Hour.String())
+	for _, name := range []string{"archive-after", "bots-after", "deserted-after", "watch-delay", "give-up-after", "full-at", "max-kept-signals"} {
+		setting.ZeroMeans(f, name, f.Lookup(name).DefValue)
+	}
 	setting.ZeroMeans(f, "time-zone", "UTC")
 	setting.ZeroMeans(f, "unsettled", "256")
 	setting.ZeroMeans(f, "max-tables", "100000")
-	setting.ZeroMeans(f, "full-at", fmt.Sprint(DefaultFullAt))
-	setting.ZeroMeans(f, "max-kept-signals", fmt.Sprint(relay.DefaultTableBytes))
 }
 
 // syncPolicy is the flag for Config.Sync.

@@ -101,8 +101,13 @@ func (s *startup) checkSettings(ctx context.Context, fill func(*pflag.FlagSet) e
 	if err := new(wordlist.List).Open(cfg.HiddenWords, quiet); err != nil {
 		return fmt.Errorf("--hidden-words: %w", err)
 	}
-	if err := cmp.Or(cfg.Backend.CheckSecrets(), trial.readOffer(), cfg.checkRedis(n.birth.Cluster), n.checkRegistry(cfg.Registry)); err != nil {
+	if err := cmp.Or(cfg.Backend.CheckSecrets(), trial.readOffer(), cfg.checkRedis(n.birth.Cluster)); err != nil {
 		return err
+	}
+	if changes("registry") {
+		if err := n.checkRegistry(cfg.Registry); err != nil {
+			return err
+		}
 	}
 	if changes("archive") {
 		if err := prepareFolder(cfg.Archive, address.Loopback(s.links.address)); err != nil {

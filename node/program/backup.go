@@ -249,7 +249,10 @@ which sets the node's Raft data aside and needs no BACKUP.`,
 			if r.dryRun {
 				return nil
 			}
-			return plan.Run(ctx)
+			if err := plan.Run(ctx); err != nil {
+				return err
+			}
+			return restoreSettings(ctx, r.target)
 		},
 	}
 	r.id.addFlag(cmd)

@@ -78,15 +78,26 @@ func (s *Service) change(ctx context.Context, others []*other, change []*linkpb.
 	if dryRun {
 		return nil
 	}
-	err := s.adopt(change)
-	if err == nil {
-		s.round(ctx, answering(others), nil)
-		err = lacksMajority(others)
-	}
-	if err != nil {
+	if err := s.store(ctx, others, change); err != nil {
 		return service.Refuse(wirepb.Code_OUTCOME_UNKNOWN, "the change may spread or be lost, so repeat it: %v", err)
 	}
 	return nil
+}
+
+// store gives a change to a majority. It also writes the database's copy, from which a node that starts next learns that it is behind.
+func (s *Service) store(ctx context.Context, others []*other, change []*linkpb.Setting) error {
+	if err := s.adopt(change); err != nil {
+		return err
+	}
+	var saving sync.WaitGroup
+	defer saving.Wait()
+	saving.Go(func() {
+		ctx, cancel := context.WithTimeout(ctx, syncWithin)
+		defer cancel()
+		_ = s.saveCopy(ctx, s.current().stored) // keepCopy repeats it, and reports a failure
+	})
+	s.round(ctx, answering(others), nil)
+	return lacksMajority(others)
 }
 
 // round syncs with all these nodes at once.
@@ -151,7 +162,7 @@ func (s *Service) check(ctx context.Context, node sources, change []*linkpb.Sett
 	if err := keyfile.Folder(node.dir); err != nil {
 		return err
 	}
-	trial, err := os.MkdirTemp(node.dir, "check-")
+	trial, err := os.MkdirTemp(node.dir, trialPrefix)
 	if err != nil {
 		return err
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -17,6 +18,10 @@ import (
 // The leader brings the database's copy up to date within copyEvery. After recheckAfter it reads the copy again, in case the database
 // has lost a write or a former leader has written late.
 const copyEvery, recheckAfter = time.Second, time.Minute
+
+// withheld are the settings of which the copy has only the names. It omits the object store too, because a trial restore that used the
+// running cluster's would delete its objects.
+const withheld = setting.Secret | setting.Store
 
 // Database keeps the copy of the settings that backups include. It has no secrets. gormstore.CarryoverStore implements it.
 type Database interface {
@@ -58,7 +63,7 @@ func (s *Service) saveCopy(ctx context.Context, own stored) error {
 	for f := range clusterFlags(s.flags) { // a later release's settings may be secret, so only a leader of that release saves them
 		switch one := own.settings[f.Name]; {
 		case one == nil:
-		case f.Has(setting.Secret) && len(one.Values) > 0:
+		case f.Has(withheld) && len(one.Values) > 0:
 			public = append(public, &linkpb.Setting{Name: one.Name, Stamp: one.Stamp, Withheld: true})
 		default:
 			public = append(public, one)
@@ -100,7 +105,7 @@ func (s *Service) Restore(copy []byte) error {
 				return fmt.Errorf("settings: %w", err)
 			}
 			if secret == nil {
-				missing = append(missing, "--"+one.Name)
+				missing = append(missing, one.Name)
 				continue
 			}
 			one, secret.Stamp = secret, stamp
@@ -111,10 +116,36 @@ func (s *Service) Restore(copy []byte) error {
 		return err
 	}
 	if len(missing) > 0 {
-		return fmt.Errorf("settings: a backup has no secrets, so give this node of the restored cluster these again: %s; to go without one, give it as %s=",
-			strings.Join(missing, ", "), missing[0])
+		return fmt.Errorf("settings: %s", describeMissing(missing))
 	}
 	return nil
+}
+
+func describeMissing(names []string) string {
+	return fmt.Sprintf("a backup has no secrets and no archive address, so give the restored cluster's first node these flags again: --%s; "+
+		"for the default, write one as --%s=", strings.Join(names, ", --"), names[0])
+}
+
+// ImportCopy stores what the copy in a restored database has, so that the node's flags for the rest are valid at its first start. It
+// returns the advice on those flags, or "" if the data directory lacks none.
+func ImportCopy(dataDir string, copy []byte) (advice string, err error) {
+	saved, _ := decode(copy) // the node warns of a damaged copy
+	if len(saved.settings) == 0 {
+		return "", nil
+	}
+	var absent []string
+	for _, one := range saved.message().Settings {
+		if one.Withheld {
+			absent = append(absent, one.Name)
+			delete(saved.settings, one.Name)
+		}
+	}
+	now, err := saved.mergeInto(dataDir)
+	absent = slices.DeleteFunc(absent, func(name string) bool { return now.settings[name] != nil })
+	if err != nil || len(absent) == 0 {
+		return "", err
+	}
+	return describeMissing(absent), nil
 }
 
 // secret returns a copy of the node's value of a setting, or nil if it is neither given nor stored.
@@ -129,7 +160,7 @@ func (s *Service) secret(own sources, name string) (*linkpb.Setting, error) {
 }
 
 // Seed makes the node's flags the cluster's settings, if Config.Seeds says so. Call it only before the cluster's bootstrap. A restored
-// setting stays, unless it is a secret: those name the servers of the cluster that was lost.
+// setting stays, unless it is one that the database's copy withholds: those name the servers of the cluster that was lost.
 func (s *Service) Seed() error {
 	if !s.cfg.Seeds {
 		return nil
@@ -139,7 +170,7 @@ func (s *Service) Seed() error {
 	var seeds []*linkpb.Setting
 	for f := range clusterFlags(s.flags) {
 		c, cluster := own.choose(f), own.settings[f.Name]
-		if !c.own || cluster.GetStamp() != 0 && !f.Has(setting.Secret) {
+		if !c.own || cluster.GetStamp() != 0 && !f.Has(withheld) {
 			continue
 		}
 		value, err := c.carried(f)

@@ -82,8 +82,10 @@ func Open(cfg Config, flags *pflag.FlagSet) (*Service, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := removeOthers(dir, files); err != nil {
-		return nil, fmt.Errorf("settings: %w", err)
+	if s.Stored() { // otherwise the directory may be somebody else's
+		if err := removeUnused(dir, s.flags, files); err != nil {
+			return nil, fmt.Errorf("settings: %w", err)
+		}
 	}
 	for f := range clusterFlags(s.flags) {
 		s.started[f.Name] = runningOf(f, s.sources.choose(f))

@@ -11,8 +11,10 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
+	"github.com/spf13/pflag"
 	"google.golang.org/protobuf/proto"
 
 	"teahouse/pkg/admin/settingfile"
@@ -26,12 +28,18 @@ const (
 	Dir = "settings"
 	// storedFile, in Dir, has a linkpb.StoredSettings.
 	storedFile = "settings.pb"
+	// trialPrefix begins the name of a directory in Dir with the files of a change that is being validated.
+	trialPrefix = ".trial-"
 	// maxStored limits that file and an export. It has room for the flags that a joining node has copied.
 	maxStored = 4 << 20
 )
 
-// validName keeps a setting's files inside Dir.
-var validName = regexp.MustCompile(`^[a-z][a-z0-9-]{0,63}$`)
+var (
+	// validName keeps a setting's files inside Dir.
+	validName = regexp.MustCompile(`^[a-z][a-z0-9-]{0,63}$`)
+	// placedName matches the name of a file from settingfile.Place, and captures the setting's.
+	placedName = regexp.MustCompile(`^([a-z0-9-]+)(?:\.\d+)?$`)
+)
 
 // stored is a node's copy of the cluster's settings. It includes those that only a later release knows. The settings are immutable.
 type stored struct {
@@ -146,15 +154,18 @@ func writeFiles(files map[string][]byte) error {
 	return nil
 }
 
-// removeOthers deletes everything in dir but the stored settings and these files, so that no former secret stays.
-func removeOthers(dir string, files map[string][]byte) error {
+// removeUnused deletes the files of these flags in dir other than the needed ones, and what an interrupted validation has left. So no
+// former secret stays.
+func removeUnused(dir string, flags *pflag.FlagSet, needed map[string][]byte) error {
 	entries, err := os.ReadDir(dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
 	for _, e := range entries {
 		path := filepath.Join(dir, e.Name())
-		if _, needed := files[path]; !needed && e.Name() != storedFile {
+		m := placedName.FindStringSubmatch(e.Name())
+		_, isNeeded := needed[path]
+		if m != nil && flags.Lookup(m[1]) != nil && !isNeeded || strings.HasPrefix(e.Name(), trialPrefix) {
 			err = errors.Join(err, os.RemoveAll(path))
 		}
 	}
@@ -171,24 +182,30 @@ func Import(dataDir string, exported []byte) error {
 	if err != nil {
 		return fmt.Errorf("settings: %w", err)
 	}
+	_, err = theirs.mergeInto(dataDir)
+	return err
+}
+
+// mergeInto stores s in a data directory with the files that it names, and returns the result. Newer settings there stay.
+func (s stored) mergeInto(dataDir string) (next stored, err error) {
 	dir, err := directory(dataDir)
 	if err != nil {
-		return err
+		return next, err
 	}
 	own, err := load(dir)
 	if err != nil {
-		return err
+		return next, err
 	}
 	if err := keyfile.Folder(dataDir); err != nil {
-		return fmt.Errorf("settings: %w", err)
+		return next, fmt.Errorf("settings: %w", err)
 	}
-	theirs.seeded = own.seeded
-	next, _ := theirs.with(own.message().Settings)
+	s.seeded = own.seeded
+	next, _ = s.with(own.message().Settings)
 	for _, one := range next.settings {
 		_, files := settingfile.Place(one, dir)
 		if err := writeFiles(files); err != nil {
-			return err
+			return next, err
 		}
 	}
-	return next.save(dir)
+	return next, next.save(dir)
 }
