@@ -18,9 +18,8 @@ type figures struct {
 	wrongedSeconds                                   float64 // the part of waitingSeconds in which the oracle had room
 	players, wronged                                 int     // those who got a table, and those of them who lost their patience
 
-	fellAt     int     // when the count last fell; 0 = it has risen since
-	neededThen float64 // the least that the players have needed since
-	losses     [2]int  // when the last two nodes were taken that the cluster wanted, the latest first
+	fellAt int    // when the count last fell; 0 = it has risen since
+	losses [2]int // when the last two nodes were taken that the cluster wanted, the latest first
 }
 
 func (f *figures) noteSeated(p party) {
@@ -91,24 +90,25 @@ func (w *world) measure() {
 	}
 	needed := max(all.highest(), w.stored) / load.DefaultFull
 	f.oracleSeconds += max(size.Minimum, math.Ceil(needed)+1)
-	w.watchCount(needed, afterLosses || w.now < w.outage.end+minute)
+	w.watchCount(needed, int(serving), afterLosses || w.now < w.outage.end+minute)
 }
 
-// watchCount checks each change of the number of nodes wanted.
-func (w *world) watchCount(needed float64, disturbed bool) {
+// watchCount checks each change of the number of nodes wanted. After a fall, it may rise only to what the players need, give or take
+// a tenth, with the spare and the nodes that do not run.
+func (w *world) watchCount(needed float64, serving int, disturbed bool) {
 	f, wanted := &w.figures, int(w.state.NodesWanted().GetCount())
-	f.neededThen = min(f.neededThen, needed)
+	justified := int(math.Ceil(1.1*needed)) + 1 + max(0, f.wanted-serving)
 	switch {
 	case wanted == f.wanted:
 		return
 	case wanted < f.wanted:
-		f.fellAt, f.neededThen = w.now, needed
+		f.fellAt = w.now
 		if left := w.sound(wanted); left < size.Minimum || float64(left) < w.stored {
 			w.errorf("the count falls to %d, which leaves %d nodes for matches that fill %.1f", wanted, left, w.stored)
 		}
-	case f.fellAt != 0 && needed < 1.05*f.neededThen && !disturbed:
-		w.errorf("the count oscillates: it fell %d s ago and rises to %d, but the players need %.2f nodes, and have needed %.2f",
-			w.now-f.fellAt, wanted, needed, f.neededThen)
+	case f.fellAt != 0 && wanted > justified && !disturbed:
+		w.errorf("the count oscillates: it fell %d s ago and rises to %d, but the players need %.2f nodes, and %d run",
+			w.now-f.fellAt, wanted, needed, serving)
 		fallthrough
 	default:
 		f.fellAt = 0
