@@ -34,7 +34,8 @@ func (s *startup) restartForSettings() error {
 
 // fetchSettings gets the changes that the node has missed. It precedes the database, whose address may be one of them.
 func (s *startup) fetchSettings(ctx context.Context) error {
-	if !s.node.settings.Stored() {
+	founds := s.cfg.SeedsSettings && !s.disk.Used() // there is no other node yet
+	if founds || !s.node.settings.Stored() {
 		return nil
 	}
 	if err := s.askForSettings(ctx); err != nil {

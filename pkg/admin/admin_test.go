@@ -312,6 +312,8 @@ func TestStrangers(t *testing.T) {
 		"a bad page":        {method: "GET", path: "audit?limit=1001", status: 400},
 		"nobody's id":       {method: "GET", path: "why/alice", status: 400},
 		"a huge body":       {method: "PUT", path: "queues", body: strings.Repeat(" ", maxBody+1), status: 413},
+		"huge settings":     {method: "POST", path: "rpc/settings", body: strings.Repeat(" ", maxSettingsBody+1), status: 413},
+		"large settings":    {method: "POST", path: "rpc/settings", body: strings.Repeat(" ", maxSettingsBody), status: 400},
 		"a large body":      {method: "PUT", path: "queues", body: strings.Repeat(" ", maxBody), status: 200},
 	} {
 		t.Run(name, func(t *testing.T) {
