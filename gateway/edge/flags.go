@@ -2,6 +2,7 @@ package edge
 
 import (
 	"cmp"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
@@ -313,10 +314,15 @@ func (f *Flags) config(logger *slog.Logger) (Config, io.Closer, error) {
 	if cfg.Transport, err = peer.New(peer.Config{Credentials: creds, Insecure: f.insecure, TimeoutMultiplier: f.multiplier, Logger: logger}); err != nil {
 		return cfg, nil, err
 	}
-	if cfg.Admin.Transport, err = f.operator(logger); err != nil {
+	cfg.Admin.Transport, err = f.operator(logger)
+	if invalid, is := errors.AsType[x509.CertificateInvalidError](err); is && invalid.Reason == x509.Expired { // players must not depend on it
+		logger.Error("starting without the admin API: renew --admin-cert, and restart the gateway", "error", err)
+		cfg.Admin, err = Admin{}, nil
+	}
+	if err != nil {
 		return cfg, nil, err
 	}
-	if f.adminCert != "" && cfg.Admin.TokenFile == "" {
+	if cfg.Admin.Listen != "" && cfg.Admin.TokenFile == "" {
 		if cfg.Admin.TokenFile, err = defaultTokenFile(f.adminCert, logger); err != nil {
 			return cfg, nil, err
 		}

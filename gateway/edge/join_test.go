@@ -2,17 +2,20 @@ package edge
 
 import (
 	"crypto/ed25519"
+	"errors"
 	"fmt"
 	"log/slog"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/spf13/pflag"
 
 	"teahouse/pkg/cluster/enroll"
 	"teahouse/pkg/cluster/peer"
+	"teahouse/pkg/cluster/token"
 )
 
 func TestJoinCompletesTheFlags(t *testing.T) {
@@ -59,6 +62,34 @@ func TestJoinCompletesTheFlags(t *testing.T) {
 		}
 		if !strings.Contains(got, strings.ReplaceAll(want, "KEYS", keys)) {
 			t.Errorf("%s: %s", args, got)
+		}
+	}
+}
+
+func TestExpiredOperatorCertificateCostsOnlyTheAdminPort(t *testing.T) {
+	t.Chdir(t.TempDir())
+	root, _ := peer.NewAuthority("c")
+	own, _ := root.Issue(peer.RoleGateway, "g", time.Hour)
+	if err := errors.Join(own.Write("own"), token.GenerateKeyFiles(".")); err != nil {
+		t.Fatal(err)
+	}
+	for life, want := range map[time.Duration]string{time.Hour: "127.0.0.1:0", -time.Minute: ""} {
+		operator, _ := root.Issue(peer.RoleAdmin, "operator", life)
+		var f Flags
+		fs := pflag.NewFlagSet("", pflag.ContinueOnError)
+		f.Add(fs)
+		args := "--certs own --token-public-file session.pub --join 127.0.0.1:1 --admin 127.0.0.1:0 --admin-cert operator"
+		if err := errors.Join(operator.Write("operator"), fs.Parse(strings.Fields(args))); err != nil {
+			t.Fatal(err)
+		}
+		var log strings.Builder
+		cfg, registry, err := f.Config(slog.New(slog.NewTextHandler(&log, nil)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		registry.Close()
+		if cfg.Admin.Listen != want || strings.Contains(log.String(), "without the admin API") != (want == "") {
+			t.Errorf("a certificate for %v: the admin port is %q\n%s", life, cfg.Admin.Listen, &log)
 		}
 	}
 }
