@@ -7,6 +7,7 @@ import (
 	"teahouse/node/membership"
 	"teahouse/node/services/login"
 	"teahouse/node/services/rank"
+	"teahouse/node/settings"
 	"teahouse/node/storage/restore"
 	"teahouse/pkg/cluster/link/linkpb"
 	"teahouse/pkg/game"
@@ -18,7 +19,7 @@ import (
 func bareNode() *node {
 	return &node{
 		boards: new(rank.Service), accounts: new(login.Service), store: new(gormstore.Store), cached: new(cached),
-		member: new(membership.Node), restorer: restore.New(restore.Config{}),
+		settings: new(settings.Service), member: new(membership.Node), restorer: restore.New(restore.Config{}),
 	}
 }
 

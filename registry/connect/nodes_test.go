@@ -126,6 +126,13 @@ func TestCommandsFollowTheNodes(t *testing.T) {
 			t.Errorf("before any node runs: %v", err)
 		}
 
+		embedded := operator
+		embedded.Addr, embedded.TokenFile = Scheme+first, filepath.Join(t.TempDir(), "token")
+		os.WriteFile(embedded.TokenFile, []byte("token"), 0o600)
+		if _, err := FollowNodes(ctx, embedded); err == nil || !strings.Contains(err.Error(), "the registry at "+embedded.Addr) {
+			t.Errorf("a registry that is down: %v", err)
+		}
+
 		operator.Seeds, operator.Known = nil, filepath.Join(t.TempDir(), "known.json")
 		a := start("a", operator.Known)
 		time.Sleep(time.Second)

@@ -291,6 +291,14 @@ func TestConnectionsOfOneNameAreLimited(t *testing.T) {
 		if n := n1.mesh.count(func(*source) bool { return true }); n != maxPerName {
 			c.Errorf("%d connections", n)
 		}
+		n1.mesh.change(func() {
+			for range maxPerRole {
+				n1.mesh.sources[&source{peer: peer.Identity{Role: peer.RoleGateway}, accepted: true}] = struct{}{}
+			}
+		})
+		n2 := c.start("n2", n1.addr)
+		c.start("g2", n1.addr)
+		c.after(time.Second, "n1 n2", n1, n2) // gateways cannot crowd out a node
 		n1.Close()
 		if _, err := n1.mesh.Register(c.Context(), n1.self); err == nil {
 			c.Error("a closed registry registers")
