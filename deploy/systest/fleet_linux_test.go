@@ -134,18 +134,24 @@ func (m *machine) do(line string) string {
 	return out
 }
 
-// until repeats a line until it succeeds with an output for which holds is true.
-func (m *machine) until(line string, holds func(out string) bool) {
+// until repeats a line until it succeeds with an output for which holds is true, and returns that output.
+func (m *machine) until(line string, holds func(out string) bool) string {
 	m.Helper()
 	for deadline := time.Now().Add(patience); ; time.Sleep(time.Second) { // each attempt costs a process
 		out, err := m.try(line)
 		if err == nil && holds(out) {
-			return
+			return out
 		}
 		if time.Now().After(deadline) {
 			m.Fatalf("waited %v for %s: %v\n%s", patience, line, err, out)
 		}
 	}
+}
+
+// insist is do for a line that needs the coordinator's leader, which an election may take away at any time.
+func (m *machine) insist(line string) string {
+	m.Helper()
+	return m.until(line, func(string) bool { return true })
 }
 
 // start runs a server in the background.
@@ -225,7 +231,7 @@ type console struct {
 
 func (c console) do(arguments string) string {
 	c.on.Helper()
-	return c.on.do(c.command + " " + arguments)
+	return c.on.insist(c.command + " " + arguments)
 }
 
 // overloadRunbooks are the problems that admin health finds on a machine that runs too many tests.

@@ -234,7 +234,7 @@ func TestTokensOfANewIssuer(t *testing.T) {
 	}
 	joinAgain(gateway)
 	crowd = l.play(gateway)
-	l.first.do(l.quote(securityPage, "teahouse-node admin revoke stolen.pem"))
+	l.first.insist(l.quote(securityPage, "teahouse-node admin revoke stolen.pem"))
 
 	t.Log("nothing from the old issuer works any more")
 	stale.says("is revoked")

@@ -53,10 +53,12 @@ func TestClusterFromTokens(t *testing.T) {
 				runInNamespaces(t, "-tokens-inside="+installPrograms(t), fmt.Sprint("-tokens-full=", *tokensFull), fmt.Sprint("-test.timeout=", 5*patience))
 				return
 			}
+			t.Cleanup(func() { // runs last, when all programs have exited
+				var used unix.Rusage
+				must(t, unix.Getrusage(unix.RUSAGE_CHILDREN, &used))
+				t.Logf("result: the programs took %d s of CPU time", used.Utime.Sec+used.Stime.Sec)
+			})
 			newSubnet(t, registry == "Consul").followGuide(registry != "Consul" || *tokensFull)
-			var used unix.Rusage
-			must(t, unix.Getrusage(unix.RUSAGE_CHILDREN, &used))
-			t.Logf("result: the programs took %d s of CPU time", used.Utime.Sec+used.Stime.Sec)
 		})
 	}
 }
