@@ -26,7 +26,7 @@ var calendars = []string{
 	"node/services/admin/banmatches.go", "node/services/matches/talk.go", "node/table/missed.go",
 	"node/storage/restore/restore.go", "node/shard/restore.go", "node/services/idp/traits.go", "pkg/store/gormstore/stamp.go", "node/storage/carryover/restore.go",
 	"node/services/admin/moderation.go", "pkg/store/gormstore/cases.go", "pkg/store/gormstore/search.go",
-	"node/services/enrollment/decide.go", "node/services/enrollment/tokens.go", "pkg/admin/cli/tokens.go", "pkg/store/gormstore/jointoken.go", "registry/mesh/mesh.go",
+	"node/settings/stored.go", "node/services/enrollment/decide.go", "node/services/enrollment/tokens.go", "pkg/admin/cli/tokens.go", "pkg/store/gormstore/jointoken.go", "registry/mesh/mesh.go",
 	"gateway/edge/availability.go", "gateway/conn/access/conn.go",
 	"pkg/store/gormstore/lasting.go", "pkg/store/gormstore/lastingtakedown.go", "pkg/store/gormstore/matchtalk.go", "pkg/store/gormstore/takedown.go", "pkg/wire/chat/circle.go",
 	"gateway/front/certs/certs.go", "gateway/dashboard/board.go", "gateway/dashboard/story.go", "gateway/session/family.go", "gateway/session/maintenance.go", "gateway/session/session.go",

@@ -79,7 +79,7 @@ func TestSettingsBelongToTheCluster(t *testing.T) {
 			"webhook-url=https://hooks/sencha":                    "--backend-secret-file",
 			"redis=sencha":                                        "redis",
 			"registry=ftp://sencha":                               "nothing was changed",
-			"archive=folder:" + foreign:                             "--archive",
+			"archive=folder:" + foreign:                           "--archive",
 			"db=sqlite:" + foreign:                                "found no cluster",
 			"db=sqlite:" + foreign + "-typo":                      "not found",
 			"queues=" + w.privateFile("q", "{"):                   "queues",
