@@ -33,7 +33,7 @@ func Next(c Cluster) Step {
 	if why := p.pause(); why != "" {
 		return Step{Why: why}
 	}
-	for _, rule := range []func() Step{p.spreadVoters, p.count, p.shorten, p.spread, p.balance, p.lead, p.leadOnNewcomer} {
+	for _, rule := range []func() Step{p.spreadVoters, p.count, p.shorten, p.spread, p.leadOnNewcomer, p.balance, p.lead} {
 		if s := rule(); !s.Empty() || s.Why != "" {
 			return s
 		}
