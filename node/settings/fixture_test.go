@@ -144,6 +144,9 @@ func (c *cluster) check(_ context.Context, fill func(*pflag.FlagSet) error, chan
 		return err
 	}
 	c.do(func() { c.changed = append(c.changed, changed...) })
+	if slices.Contains(changed, "shards") { // as connecting to a server may
+		time.Sleep(checkWithin - time.Millisecond)
+	}
 	value := func(name string) string { return flags.Lookup(name).Value.String() }
 	words, _ := os.ReadFile(value("words"))
 	switch {

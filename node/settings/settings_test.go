@@ -495,3 +495,29 @@ func TestCallsAreLimited(t *testing.T) {
 		same(t, "replies", fmt.Sprint(codes), "[BUSY]")
 	})
 }
+
+func TestBackupHasTheFirstNodesFlags(t *testing.T) {
+	simulate(t, func(t *testing.T, c *cluster) {
+		c.found("--delay=5s")
+		time.Sleep(2 * copyEvery)
+		c.stop("a", "b", "d")
+		restored, err := c.open("x", "init")
+		must(t, err)
+		must(t, restored.Restore(c.saved))
+		same(t, "the restored delay", c.start("x", "init").value("delay"), "5s")
+	})
+}
+
+func TestSlowValidationCounts(t *testing.T) {
+	simulate(t, func(t *testing.T, c *cluster) {
+		c.found()
+		c.set("shards=4")
+		same(t, "shards", c.start("b").value("shards"), "4")
+	})
+}
+
+func TestMapWithoutValuesIsNoError(t *testing.T) {
+	flags := parsed(t, "--keep=chat=3")
+	must(t, flag{Flag: flags.Lookup("keep")}.set(nil))
+	same(t, "the map, to which a flag can only add", flags.Lookup("keep").Value.String(), "[chat=3]")
+}
