@@ -8,6 +8,7 @@ import (
 	"teahouse/node/coordinator/state/internal/env"
 	"teahouse/node/coordinator/state/internal/players"
 	"teahouse/pkg/cluster/link/linkpb"
+	"teahouse/pkg/cluster/versions"
 	"teahouse/pkg/game"
 	"teahouse/pkg/wire/wirepb"
 )
@@ -37,9 +38,13 @@ func (s *State) login(p *players.Player, at *coordpb.Place, family uint64) Resul
 
 // resume continues a player in a new session, and supersedes the previous one.
 func (s *State) resume(m *coordpb.Resume, e *Effects) Result {
+	oldName := s.Who(game.PlayerID(m.GetPlayer())).Name
 	p, code := s.players.Resume(m)
 	if code != wirepb.Code_OK {
 		return Result{Code: code}
+	}
+	if p.Name != oldName { // a guest has registered
+		s.showNewName(p, e)
 	}
 	if t := s.live.Get(p.Ticket); t.Waits() {
 		s.endIfUnsupported(t, e)
@@ -62,12 +67,20 @@ func (s *State) rename(m *coordpb.Rename, e *Effects) {
 	p := s.players.Get(id)
 	if p != nil {
 		p.Name = m.GetName()
+		s.showNewName(p, e)
 	}
 	if m.GetResign() {
 		s.dismiss(p)
 		s.lockOut(id, m.GetKeepsMatches(), e)
 		s.leaveChallenges(id, e)
 		s.endClaim(s.rooms.ClaimedBy(id), e)
+	}
+}
+
+// showNewName sends a renamed player's room to its members again, because it lists them by name.
+func (s *State) showNewName(p *players.Player, e *Effects) {
+	if p.Room != nil && s.env.Allows(versions.Fairness) {
+		s.roomChanged(p.Room, e)
 	}
 }
 
