@@ -6,9 +6,10 @@
   import { entry } from "./account/entry.svelte";
   import { Attention } from "./attention.svelte";
   import Door from "./door/Door.svelte";
+  import { nameRefusal } from "./door/refusal";
   import Ended from "./Ended.svelte";
   import Frame from "./Frame.svelte";
-  import { inDialog } from "./keyboard";
+  import { inDialog, isField } from "./keyboard";
   import Later from "./Later.svelte";
   import { offered } from "./lobby/names.svelte";
 import { offers } from "./lobby/offers";
@@ -104,7 +105,9 @@ import { offers } from "./lobby/offers";
       const { id, code, floor, points, game } = notice;
       const fromAuthor = game !== undefined && !games.includes(game);
       const lacksPoints = code === Code.POINTS_LOW && floor !== undefined;
-      const text = lacksPoints ? t("notEnough", { n: floor, floor: count(floor), points: count(points ?? 0) }) : explain(notice, fromAuthor ? gameSettings : undefined);
+      const aboutName = code === Code.BAD_REQUEST && notice.about === "login" && !untrack(() => player);
+      const reason = aboutName ? nameRefusal(untrack(() => connection)) : explain(notice, fromAuthor ? gameSettings : undefined);
+      const text = lacksPoints ? t("notEnough", { n: floor, floor: count(floor), points: count(points ?? 0) }) : reason;
       untrack(() => toast(text, { about: notice.about, ms: fromAuthor ? 15_000 : undefined, holds: untilResolved(notice.about) }));
       client.dismiss(id);
     }
@@ -166,7 +169,7 @@ import { offers } from "./lobby/offers";
 
   let keys = $state(false);
   function press(e: KeyboardEvent) {
-    if (e.key === "?" && !(e.target instanceof HTMLInputElement) && !e.defaultPrevented && !inDialog(e)) keys = true;
+    if (e.key === "?" && !isField(e.target) && !e.defaultPrevented && !inDialog(e)) keys = true;
   }
 
   // A short break is not worth a word, and the first connection is none.

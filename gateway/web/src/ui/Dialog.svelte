@@ -3,16 +3,21 @@
   import type { Snippet } from "svelte";
   import { closesOnBack } from "./history";
   import Icon from "./Icon.svelte";
+  import { openUnasked } from "./modal";
   import { t } from "./texts";
   import Toasts from "./Toasts.svelte";
 
-  let { title, close, children }: { title: string; close: () => void; children: Snippet } = $props();
+  /** unasked means that the game may open the dialog while the player is writing. */
+  let { title, unasked = false, close, children }: { title: string; unasked?: boolean; close: () => void; children: Snippet } = $props();
 
   $effect(() => closesOnBack(() => close()));
 
+  let modal = $state(false);
   function open(dialog: HTMLDialogElement) {
+    if (unasked) return openUnasked(dialog, () => (modal = true));
     const before = document.activeElement;
     dialog.showModal();
+    modal = true;
     return () => {
       dialog.close();
       if (before instanceof HTMLElement) before.focus();
@@ -20,7 +25,8 @@
   }
 </script>
 
-<!-- A click on the dialog itself is one beside its content. -->
+{#if unasked && !modal}<span class="backdrop"></span>{/if}
+<!-- A click on the dialog itself is one beside its content. The content gets the focus, so that a stray key presses no button. -->
 <dialog
   {@attach open}
   aria-label={title}
@@ -28,16 +34,19 @@
   onclick={(e) => {
     if (e.target === e.currentTarget) close();
   }}
-  onkeydown={(e) => e.stopPropagation()}
+  onkeydown={(e) => {
+    e.stopPropagation();
+    if (!modal && e.key === "Escape") close();
+  }}
 >
-  <div class="inside">
-    <header>
+  <div class="inside" tabindex="-1">
+    <header role="none">
       <h2>{title}</h2>
       <button class="icon" aria-label={t("close")} onclick={close}><Icon name="close" /></button>
     </header>
     {@render children()}
   </div>
-  <Toasts modal />
+  {#if modal}<Toasts modal />{/if}
 </dialog>
 
 <style>
@@ -48,7 +57,8 @@
     background: var(--bg-2);
     color: var(--text);
     box-shadow: var(--shadow);
-    width: min(560px, calc(100vw - 2 * var(--s4)));
+    --width: 560px;
+    width: min(var(--width), calc(100vw - 2 * var(--s4)));
     max-height: max(40dvh, 100dvh - 2 * var(--toasts, var(--s4))); /* see Toasts */
     overscroll-behavior: contain;
   }
@@ -57,6 +67,7 @@
   }
   .inside {
     padding: var(--s4) var(--s5) var(--s5);
+    outline: none;
   }
   header {
     display: flex;

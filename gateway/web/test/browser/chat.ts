@@ -82,7 +82,9 @@ export async function checkDrafts(page: Page): Promise<void> {
   await choose(page, "Lobby");
   await page.evaluate("fail(new Error())");
   expect(await field.inputValue()).toBe("for Lobby");
-  expect(await draft("Old Zhou"), "a failed message returns to its own conversation").toBe("next more");
+  expect(await page.locator("[data-unsent]").count()).toBe(0);
+  expect(await draft("Old Zhou")).toBe("more");
+  expect(await page.innerText("[data-unsent] [dir]"), "a failed message stays in its own conversation").toBe("next");
 
   await change("room: { code: 7, members: [] }");
   expect(await draft("Room"), "another room").toBe("");

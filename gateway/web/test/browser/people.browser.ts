@@ -71,7 +71,7 @@ test("two meet in the lobby's chat, become friends and write to each other", asy
   await field.fill("the last word");
   await field.press("Enter");
   await bob.page.locator(".toast", { hasText: "You have blocked this player" }).waitFor();
-  await expect.poll(() => field.inputValue()).toBe("the last word");
+  await bob.page.locator("[data-unsent]", { hasText: "the last word" }).waitFor();
 
   for (const player of [ann, bob]) {
     expect(player.wrong).toEqual({});

@@ -14,6 +14,7 @@ import { delimited, unzipped } from "../recorded.ts";
 import { faults, launch, named, open, rounds, sample, shoot, touch, type Look } from "./browser.ts";
 import { checkDrafts, checkInView, checkUnread } from "./chat.ts";
 import { obscured, obscuredInAnyCase } from "./obscured.ts";
+import { checks } from "./players.ts";
 
 // Every screen and state, without a cluster: see states.html.
 const root = join(import.meta.dirname, "../..");
@@ -143,6 +144,16 @@ describe.for(looks)("every screen, $size, $theme, $language", { concurrent: true
     await shoot(page, `${name}-${named(by)}`);
     const found = [...(await faults(page)), ...(await obscuredInAnyCase(page, name)), ...errors.splice(0)];
     expect(found, found.join("\n")).toEqual([]);
+  });
+});
+
+// A default run gives each check the phone's size only.
+describe.for(process.env.TEAHOUSE_SCREENSHOTS ? ["360x640", "1280x800"] : sample(["360x640", "1280x800"], 0))("around a table, %s", (size) => {
+  test.for(Object.keys(checks))("%s", async (name, { expect, onTestFinished }) => {
+    const { page, errors } = await open(browser, { size, theme: "night", language: "en" });
+    onTestFinished(() => page.context().close());
+    await checks[name]!(page, base);
+    expect(errors).toEqual([]);
   });
 });
 

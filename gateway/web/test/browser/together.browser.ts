@@ -39,7 +39,7 @@ test("a replay in step, then invitations to a busy player", async () => {
   await guest.check("watch-table");
   await guest.tap("header [aria-keyshortcuts=C]");
   await guest.page.locator("section input").fill("好牌！");
-  await guest.sees("发送中… 好牌！", () => guest.tap("section form button"));
+  await guest.sees("发送中…", () => guest.tap("section form button"));
   await expect.poll(() => guest.page.locator("[role=log] p").allInnerTexts()).toEqual([expect.stringMatching(/^(?!发送中).+ 好牌！$/)]);
   await guest.check("watch");
   await guest.page.evaluate(() => (location.hash = "#/"));

@@ -5,7 +5,7 @@
   import { entry } from "../account/entry.svelte";
   import Choice from "../lobby/Choice.svelte";
   import { nameOf } from "../lobby/names.svelte";
-  import { speaks } from "../settings.svelte";
+  import { settings, speaks } from "../settings.svelte";
   import { t as profile } from "../profile/words";
   import { count, moment, t as common } from "../texts";
   import Ladder from "./Ladder.svelte";
@@ -25,7 +25,10 @@
     ...(entry.has("ladder") ? [{ value: "ladder", label: t("bots") }] : []),
   ]);
   let board = $state("rating");
-  let mode = $state("");
+  let chosen = $state(""); // "" = all modes
+  // No profile shows the rating over all modes, so the board of ratings opens on one mode.
+  let usual = $state("");
+  const mode = $derived(chosen || (board === "rating" ? usual : ""));
   let before = $state(0); // weeks or months
   let friends = $state(false); // and nobody else
   let reply: BoardReply | undefined = $state.raw();
@@ -34,9 +37,20 @@
   let failed = $state(false);
   let asked = 0; // only the answer to the last question counts
 
+  /** The mode that the player has joined last, or else the first in which anybody has a rating; "" = there is none. */
+  async function usualMode(): Promise<string> {
+    const { modes } = await client.board({ board: "rating", limit: 1 });
+    const last = modes.filter((m) => m === settings.wish?.mode);
+    for (const mode of new Set([...last, ...modes])) {
+      if ((await client.board({ board: "rating", mode, limit: 1 })).players > 0n) return mode;
+    }
+    return "";
+  }
+
   async function load(about: { from?: number; around?: number } = {}) {
     const number = ++asked;
     try {
+      if (board === "rating" && mode === "") usual = await usualMode();
       const next = await client.board({ board, mode, before, limit: page, among: friends ? "friends" : "", ...about });
       if (number !== asked) return;
       lines = joined(about.from ? lines : [], next.lines);
@@ -50,19 +64,19 @@
   const choose = (b: string, m: string) => {
     if (b !== board) [before, seasons] = [0, []];
     board = b;
-    mode = m;
+    chosen = m;
     if (b !== "ladder") void load();
   };
   void load();
 
   const last = $derived(Number(lines.at(-1)?.place ?? 0));
   const own = $derived(reply?.own);
-  const modes = $derived(["", ...(reply?.modes ?? [])].map((m) => ({ value: m, label: m ? nameOf(m) : t("allModes") })));
+  const modes = $derived([...(board === "rating" ? [] : [""]), ...(reply?.modes ?? [])].map((m) => ({ value: m, label: m ? nameOf(m) : t("allModes") })));
 </script>
 
 <div class="boards">
   <h1>{common("boards")}</h1>
-  <Choice label={t("compared")} options={boards} bind:value={() => board, (b) => choose(b, mode)} />
+  <Choice label={t("compared")} options={boards} bind:value={() => board, (b) => choose(b, chosen)} />
   {#if board === "ladder"}
     <section class="card"><Ladder {client} own={player.id} /></section>
   {:else}
@@ -73,7 +87,7 @@
         bind:value={() => friends, (f) => ((friends = f), void load())}
       />
     {/if}
-    {#if modes.length > 2}<Choice label={common("game")} options={modes} bind:value={() => mode, (m) => choose(board, m)} />{/if}
+    {#if modes.length > (board === "rating" ? 0 : 2)}<Choice label={common("game")} options={modes} bind:value={() => mode, (m) => choose(board, m)} />{/if}
     {#if seasons.length > 1}
       <label>
         {t("season")}

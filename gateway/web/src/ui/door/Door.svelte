@@ -12,6 +12,7 @@
   import { banText, explain, t } from "../texts";
   import Glyph from "../tiles/Glyph.svelte";
   import { invitation } from "./invitation";
+  import { nameRefusal } from "./refusal";
 
   interface Props {
     sit: (name: string) => void;
@@ -30,7 +31,7 @@
   });
 
   const invited = $derived(room ? invitation(room) : undefined);
-  const refusal = $derived(isNobody(code) ? explain(code) : code === Code.BAD_REQUEST ? t("nameRefused") : "");
+  const refusal = $derived(isNobody(code) ? explain(code) : code === Code.BAD_REQUEST ? nameRefusal(connection) : "");
 
   const people = $derived(queues.flatMap((q) => (q.name === "bench" ? [] : q.modes)).reduce((n, m) => n + m.playing + m.waiting, 0));
   const names = $derived(t("guestNames").split("|"));

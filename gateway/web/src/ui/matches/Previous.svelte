@@ -16,7 +16,7 @@
   const people = $derived(sitters(table));
 </script>
 
-<Dialog title={t("handEnded", { hand: previous.hand }, table.game)} {close}>
+<Dialog title={t("handEnded", { hand: previous.hand }, table.game)} unasked {close}>
   <div class="previous" data-previous>
     {#if previous.drawn}<p>{seats("drawn")}</p>{/if}
     <table>

@@ -7,9 +7,11 @@
   import Icon from "../Icon.svelte";
   import { inDialog } from "../keyboard";
   import { address } from "../route.svelte";
-  import { moment, playerName, t as common } from "../texts";
+  import { moment, playerName } from "../texts";
   import Emotes from "./Emotes.svelte";
   import { checkLength } from "./length";
+  import { tagOf } from "./namesakes";
+  import Outgoing from "./Outgoing.svelte";
   import { atTable, inRoom, peopleOf } from "./people.svelte";
   import { inWords, t } from "./words";
 
@@ -52,10 +54,11 @@
     await tick();
     if (from instanceof HTMLElement && [from, document.body].includes(document.activeElement as HTMLElement)) from.focus();
   }
+  const deliver = (text: string) => people.say({ text });
   function send(e: SubmitEvent): void {
     e.preventDefault();
     field?.focus();
-    void draft.send((text) => people.say({ text }));
+    void draft.send(deliver);
   }
   async function report(e: SubmitEvent): Promise<void> {
     e.preventDefault();
@@ -68,7 +71,7 @@
   let log: HTMLElement | undefined = $state();
   let below = true;
   $effect(() => {
-    void [people.lines, draft.sending];
+    void [people.lines, draft.sending, draft.unsent];
     if (below && log) log.scrollTop = log.scrollHeight;
   });
   // Whoever closes it goes on where he was.
@@ -92,9 +95,10 @@
 
 <svelte:document onvisibilitychange={() => document.hidden || people.markRead()} />
 
-{#snippet tab(at: bigint, label: string, unread = 0)}
+{#snippet tab(at: bigint, label: string, unread = 0, tag = "")}
   <button aria-current={people.at === at} onclick={() => people.open(at)} {@attach (button) => void ((people.at === at || unread > 0) && button.scrollIntoView({ block: "nearest", inline: "nearest" }))}>
     <bdi data-may-cut>{label}</bdi>
+    {#if tag}<small>{tag}</small>{/if}
     {#if unread > 0}<b><span aria-hidden="true">{unread}</span><span class="hidden"> {t("unread", { n: unread })}</span></b>{/if}
   </button>
 {/snippet}
@@ -108,7 +112,7 @@
     {#if people.table !== 0n}{@render tab(atTable, t("table"), people.unreadAtTable)}{/if}
     {#if people.room !== 0}{@render tab(inRoom, t("room"), people.unreadInRoom)}{/if}
     {@render tab(0n, t("lobby"))}
-    {#each people.talks as talk (talk.with)}{@render tab(talk.with, playerName(talk.name), talk.unread)}{/each}
+    {#each people.talks as talk (talk.with)}{@render tab(talk.with, playerName(talk.name), talk.unread, tagOf(talk, people.talks))}{/each}
   </nav>
   {#if people.at === 0n && people.forgetful && !mute}<p class="quiet note">{t("forgetful")}</p>{/if}
   {#if mute}<p class="bad note" role="status">{mute}</p>
@@ -140,16 +144,14 @@
         {/if}
       </div>
     {:else}
-      {#if !draft.sending}<p class="quiet">{t("quiet")}</p>{/if}
+      {#if draft.sending.length + draft.unsent.length === 0}<p class="quiet">{t("quiet")}</p>{/if}
     {/each}
-    {#if draft.sending}
-      <div class="pending quiet"><p class="who">{common("sending")}</p><p dir="auto">{draft.sending}</p></div>
-    {/if}
+    <Outgoing {draft} {deliver} done={() => field?.focus()} />
   </div>
   <form onsubmit={send}>
     <Emotes disabled={emoting} say={emote} />
     <input class="field" bind:this={field} bind:value={draft.text} {@attach (input) => checkLength(input, draft.text)} autocomplete="off" aria-label={prompt} placeholder={prompt} />
-    <button class="button" disabled={!!draft.sending || !draft.text.trim()}>{t("send")}</button>
+    <button class="button" disabled={!draft.text.trim()}>{t("send")}</button>
   </form>
 </aside>
 
@@ -267,6 +269,10 @@
     border-color: var(--accent);
     color: var(--accent);
   }
+  nav small {
+    margin-left: var(--s1);
+    font-weight: 400;
+  }
   nav b {
     margin-left: var(--s2);
     padding: 0 6px;
@@ -319,8 +325,7 @@
     flex: none;
     margin-left: auto;
   }
-  .text,
-  .pending {
+  .text {
     overflow-wrap: anywhere;
   }
   .seal {

@@ -19,6 +19,7 @@ interface Round {
   opponents: Opponent[]; // without bots
   settings?: Pick<TableState, "game" | "rules" | "hands">; // absent = this browser has not seen the table
   offers: Record<string, number>; // by opponent: when the offer expires
+  asked?: string[]; // the opponents of whose request the server has sent a notice
   called: boolean; // room.rematch was sent; the server notifies the opponents only the first time
   room?: number; // code of the room in which that call was made, or to which it has led
   entersRoom?: boolean; // the player has asked while in no room, and has not seen the new one yet
@@ -202,6 +203,7 @@ export class Rematch {
     const saved = this.#saved;
     if (saved.round?.table !== table) saved.round = { table, opponents: [by], offers: {}, called: false, readied: false };
     saved.round.offers[by.id] = Date.now() + answerWithinMs;
+    saved.round.asked = [...new Set([...(saved.round.asked ?? []), by.id])];
     if (this.#client.state.room?.play?.queue) this.#withdraw(saved.round); // the player stays with the party
   }
 
@@ -268,9 +270,11 @@ export class Rematch {
       round.entersRoom = false;
       this.#saved.room = round.room = room.code;
     }
-    // A member gets no notice of another's request, but sees it get ready. The room's own page shows that by itself.
-    if (String(table?.id) !== round.table) return;
+    // A member gets at most one notice of another's request, but sees that player get ready. After the member has left the table, that
+    // is an offer only from a player who has asked before. The others are just getting ready on the room's own page.
+    const atTable = String(table?.id) === round.table;
     for (const { id } of round.opponents) {
+      if (!atTable && !round.asked?.includes(id)) continue;
       const readyIn = (r: Room | undefined): boolean => !!r?.members.some((m) => String(m.player) === id && m.ready);
       if (readyIn(room) && !readyIn(before)) round.offers[id] = Date.now() + answerWithinMs;
       if (readyIn(before) && !readyIn(room) && !round.request) delete round.offers[id];

@@ -9,20 +9,21 @@
   import { shape } from "../table/shape.svelte";
   import { t } from "../table/words";
 
-  /** clocks are by seat. Without them, no room is kept for clocks. */
+  /** clocks are by seat. */
   let { view, people, clocks }: { view: View; people: readonly Sitter[]; clocks?: readonly SeatClock[] } = $props();
   const size = $derived(view.size || 15);
   const won = $derived(view.over?.line ?? []);
   const last = $derived(view.stones.at(-1));
 </script>
 
-<div class={["game", { timed: clocks }]}>
+<div class="game">
   <div class="people">
     {#each people as sitter (sitter.seat)}
       {const clock = $derived(clocks?.[sitter.seat])}
+      {const colour = $derived(sitter.seat === view.black ? "black" : "white")}
       <div>
         <Plate {sitter} small={shape() !== "wide"} turn={view.turn === sitter.seat} />
-        {#if clocks}<p>{#if clock}<SeatTime {clock} />{/if}</p>{/if}
+        <p><span data-colour={colour}><i></i>{t(colour)}</span>{#if clock}<SeatTime {clock} />{/if}</p>
       </div>
     {/each}
   </div>
@@ -52,10 +53,27 @@
   }
   p {
     display: flex;
-    align-items: end;
-    justify-content: end;
+    align-items: center;
+    justify-content: space-between;
     height: 38px;
     --seat-time: 20px;
+  }
+  [data-colour] {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    color: var(--felt-text);
+    text-transform: capitalize;
+  }
+  i {
+    width: 18px;
+    height: 18px;
+    border: 1px solid #f4efe2;
+    border-radius: 50%;
+    background: #1b2126;
+  }
+  [data-colour="white"] i {
+    background: #f4efe2;
   }
   svg {
     width: 100%;
@@ -89,7 +107,7 @@
     svg {
       height: calc(100cqh - 90px);
     }
-    .timed svg {
+    .game:has(p) svg {
       height: calc(100cqh - 128px);
     }
   }

@@ -14,11 +14,11 @@
   import Header from "./Header.svelte";
   import LineDown from "./LineDown.svelte";
   import Plate from "./Plate.svelte";
-  import { autoPlaySays, awaitsDeal, boardResult, ratingAtStake } from "./result";
+  import { autoPlaySays, awaitsDeal, boardResult, lastGameResult, ratingAtStake } from "./result";
   import RoundEnd from "./RoundEnd.svelte";
   import { sitters } from "./seat";
   import SeatTime from "./SeatTime.svelte";
-  import { brief, shape } from "./shape.svelte";
+  import { isTight, shape } from "./shape.svelte";
   import { Sounds } from "./sound";
   import { deadlines, ticks } from "./ticks.svelte";
   import { pointName, t } from "./words";
@@ -134,7 +134,7 @@
     void hand;
     resigning = undefined;
   });
-  const tight = $derived(!!exit.chatting && shape() === "portrait" && brief());
+  const tight = $derived(isTight(exit.chatting));
   let final = $state(true);
   const colour = (seat: number) => (view && seat === view.black ? t("black") : t("white"));
   const result = $derived(boardResult(table));
@@ -165,7 +165,7 @@
         {#if offline}
           <LineDown {table} connection={told.connection} now={clock.now} go={() => client.now()} />
         {:else if table.ended}
-          <Ask title={table.aborted ? seats("aborted") : result || t("roundOver")} now={clock.now} calm>
+          <Ask title={table.aborted ? seats("aborted") : result || t("roundOver")} says={lastGameResult(table)} now={clock.now} calm>
             <button class="button accent" onclick={() => (final = true)}>{t("toResult")}</button>
           </Ask>
         {:else if table.delayed}

@@ -33,7 +33,7 @@
   import { heldBack, laid, sitters, winTiles } from "./seat";
   import RoundEnd from "./RoundEnd.svelte";
   import Settlement from "./Settlement.svelte";
-  import { brief, mid, shape } from "./shape.svelte";
+  import { brief, isTight, mid, shape } from "./shape.svelte";
   import { Show } from "./show.svelte";
   import { Sounds } from "./sound";
   import * as speak from "./speak";
@@ -83,6 +83,7 @@
   const large = new MediaQuery("(min-width: 1280px) and (min-height: 500px)", false);
   const exit = exitOf();
   const logBeside = $derived(large.current && !exit.chatting);
+  const tight = $derived(isTight(exit.chatting));
   let logOpen = $state(false);
 
   // A short break is not worth a word.
@@ -213,7 +214,7 @@
 
 <svelte:window onkeydown={key} onpointerdown={() => sounds.wake()} />
 
-<div class={["table", shape(), { auto: play.autoPlay, gone: offline }]}>
+<div class={["table", shape(), { tight, auto: play.autoPlay, gone: offline }]}>
   <Header
     {table}
     ping={play.state.connection.ping}
@@ -226,7 +227,7 @@
   />
   <main class="felt" oncontextmenu={pass}>
     <div class="rivers">
-      <Wheel {play} {own} {people} {turn} now={clock.now} direction={show.direction} {origin} />
+      <Wheel {play} {own} {people} {turn} now={clock.now} direction={show.direction} {tight} {origin} />
     </div>
 
     {#each people as sitter (sitter.seat)}
@@ -587,15 +588,30 @@
       padding-top: 3px;
       padding-bottom: calc(5px + env(safe-area-inset-bottom));
     }
-    /* The chat leaves only the table's lower end in view, so the opponents, who show whose turn it is, go below the rivers. */
-    :global(body:has([data-chat])) .portrait .felt {
-      grid-template-rows: minmax(0, 1fr) auto auto minmax(var(--ask), auto) auto;
+    /* The chat leaves only the table's lower end in view, so the rivers are packed into rows there. */
+    .table.tight {
+      --height: max(var(--screen), 480px);
+    }
+    .tight .felt {
+      --river: min(16px, (100cqw - 26px) / 18 - 2px);
+      --hand: 33px;
+      --below: 2px;
+      grid-template-rows: minmax(0, 1fr) repeat(5, auto);
 
+      > .rivers {
+        display: contents;
+      }
       > :is(.seat-left, .seat-across, .seat-right) {
         grid-row: 2;
       }
-      > .rivers {
-        grid-row: 1;
+      > .me {
+        grid-row: 4;
+      }
+      > .question {
+        grid-row: 5;
+      }
+      > .mine {
+        grid-row: 6;
       }
     }
     .portrait .me {

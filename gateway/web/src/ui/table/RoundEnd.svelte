@@ -26,7 +26,7 @@
   import { rememberJoin } from "./again";
   import { exitOf } from "./exit";
   import Rating from "./Rating.svelte";
-  import { conductOf, mostReplays, replayedHands, roundResult } from "./result";
+  import { conductOf, lastGameResult, mostReplays, replayedHands, roundResult } from "./result";
   import type { Sitter } from "./seat";
   import Sheet from "./Sheet.svelte";
   import { t } from "./words";
@@ -96,6 +96,7 @@
 
 <Sheet narrow title={table.aborted ? seats("aborted") : t(table.voided ? "voided" : "roundOver", {}, table.game)} {close}>
   {#if result}<p class="reason" data-ending={table.drawn ? "draw" : table.ending}><bdi>{result}</bdi></p>{/if}
+  {#if lastGameResult(table)}<p class="reason quiet" data-last-game><bdi>{lastGameResult(table)}</bdi></p>{/if}
   <ol class={{ void: table.voided }}>
     {#each ranking as sitter (sitter.seat)}
       {const seat = $derived(table.seats[sitter.seat]!)}

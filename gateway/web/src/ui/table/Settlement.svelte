@@ -150,7 +150,8 @@
   .set {
     position: relative;
     display: flex;
-    gap: 1px;
+    flex-wrap: wrap;
+    gap: 5px 1px;
   }
   .win small {
     position: absolute;
@@ -228,7 +229,7 @@
     ol > li {
       grid-template-columns: auto minmax(0, 1fr) auto;
       gap: 8px 10px;
-      --tile: 22px;
+      --tile: min(22px, (100vw - 100px) / 13 - 1px); /* a hand fits in one row */
     }
     .held,
     .items {

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Snippet } from "svelte";
   import { closesOnBack } from "../history";
+  import { openUnasked } from "../modal";
   import Toasts from "../Toasts.svelte";
 
   interface Props {
@@ -17,26 +18,27 @@
 
   $effect(() => closesOnBack(() => close()));
 
-  function open(dialog: HTMLDialogElement) {
-    dialog.showModal();
-    dialog.querySelector<HTMLElement>("footer button:last-of-type")?.focus(); // else what scrolls has it
-    return () => dialog.close();
-  }
+  let modal = $state(false);
 </script>
 
+<!-- The title gets the focus. No button may, because a key that was meant for the table would press it. -->
+{#if !modal}<span class="backdrop"></span>{/if}
 <dialog
-  {@attach open}
+  {@attach (dialog) => openUnasked(dialog, () => (modal = true))}
   class={{ narrow }}
   aria-label={title}
   oncancel={(e) => {
     e.preventDefault();
     close();
   }}
-  onkeydown={(e) => e.stopPropagation()}
+  onkeydown={(e) => {
+    e.stopPropagation();
+    if (!modal && e.key === "Escape") close();
+  }}
 >
-  <header>
+  <header role="none">
     <div>
-      <h2>{title}</h2>
+      <h2 tabindex="-1">{title}</h2>
       {#if says}<p>{says}</p>{/if}
     </div>
     {@render beside?.()}
@@ -44,14 +46,15 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (so that keys can scroll it) -->
   <div class="body" role="group" aria-label={title} tabindex="0">{@render children()}</div>
   <footer>{@render foot()}</footer>
-  <Toasts modal />
+  {#if modal}<Toasts modal />{/if}
 </dialog>
 
 <style>
   dialog[open] {
     display: flex;
     flex-direction: column;
-    width: min(1240px, 100vw - 24px);
+    --width: 1240px;
+    width: min(var(--width), 100vw - 24px);
     max-width: none;
     max-height: min(max(60dvh, 100dvh - 2 * var(--toasts, 8px)), 900px); /* see Toasts */
     padding: 22px 28px 18px;
@@ -62,7 +65,7 @@
     color: var(--text);
   }
   dialog.narrow {
-    width: min(720px, 100vw - 24px);
+    --width: 720px;
   }
   dialog::backdrop {
     background: rgb(6 14 11 / 0.62);
@@ -76,6 +79,7 @@
   }
   h2 {
     font-size: 27px;
+    outline: none;
   }
   p {
     margin-top: 4px;

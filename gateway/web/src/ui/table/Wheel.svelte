@@ -15,9 +15,10 @@
     turn: readonly number[]; // seats
     now: number;
     direction: number; // in which tiles are being swapped; 0 = they are not
+    tight?: boolean; // each river lies above its player's plate, in the grid of the felt
     origin: (seat: number) => DOMRect | undefined; // from where a discard of that seat comes
   }
-  let { play, own, people, turn, now, direction, origin }: Props = $props();
+  let { play, own, people, turn, now, direction, tight = false, origin }: Props = $props();
 
   const table = $derived(play.table);
   const view = $derived(play.view);
@@ -39,14 +40,15 @@
   }
 </script>
 
-<div class="wheel">
+<div class={["wheel", { tight }]}>
   {#each ["across", "left", "right", "own"] as const as way (way)}
     {const seat = $derived(table.seats.find((s) => wayOf(s.seat, own) === way)!.seat)}
     {const { tiles, claimed, ask } = $derived(river(seat))}
-    {const [columns, rows] = $derived(rivers[shape()][way === "own" || way === "across" ? "flat" : "side"])}
+    {const flat = $derived(way === "own" || (way === "across" && !tight))}
+    {const [columns, rows] = $derived(rivers[tight ? "tight" : shape()][flat ? "flat" : "side"])}
     <div class="to-{way}">
       <River
-        {way}
+        way={tight && !flat ? "across" : way}
         {tiles}
         {claimed}
         {ask}
@@ -93,5 +95,21 @@
   }
   .to-own {
     grid-area: 3 / 2;
+  }
+  .tight {
+    display: contents;
+
+    > div {
+      grid-row: 1;
+      align-self: end;
+      margin-bottom: 3px;
+    }
+    > .to-own {
+      grid-area: 3 / 1 / 4 / 4;
+      margin: 1px 0 0;
+    }
+    > .middle {
+      display: none;
+    }
   }
 </style>

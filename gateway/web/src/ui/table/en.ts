@@ -251,6 +251,7 @@ export const en = {
   othersWon: "{names} won",
   lastHandDrawn: "The last hand was drawn by agreement",
   "lastHandDrawn.gomoku": "The last game was drawn by agreement",
+  lastGame: "Last game · {result}",
   youSubject: "You",
   finalView: "Final position",
   ratingChange: "Rating {rating} ({change} this round)",

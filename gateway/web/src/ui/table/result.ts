@@ -27,6 +27,13 @@ export function boardResult(table: TableState): string {
   return over ? gomokuResult(over, sitters(table)) : "";
 }
 
+/** How the last of a gomoku round's several hands has ended, which the round's result does not say; "" = there is nothing to add. */
+export function lastGameResult(table: TableState): string {
+  const over = table.gomoku?.over;
+  if (!over || !table.ended || table.voided || table.hands === 1) return "";
+  return t("lastGame", { result: gomokuResult(over, sitters(table)) });
+}
+
 /** What a table without a hand to show waits for. */
 export const awaitsDeal = ({ hand, tooFew }: TableState): "sitting" | "nextHandSoon" => (hand === 0 || tooFew ? "sitting" : "nextHandSoon");
 

@@ -18,9 +18,13 @@ export const brief = (): boolean => low.current || tiny.current;
 
 export const shape = (): Shape => (low.current ? "landscape" : narrow.current ? "portrait" : "wide");
 
+/** tight tells whether the chat leaves a table only the upper part of a short phone. */
+export const isTight = (chatting: boolean | undefined): boolean => !!chatting && shape() === "portrait" && brief();
+
 /** rivers says how many tiles a river has beside each other and below each other: the own one, and that of a neighbour. */
-export const rivers: Record<Shape, { flat: [number, number]; side: [number, number] }> = {
+export const rivers: Record<Shape | "tight", { flat: [number, number]; side: [number, number] }> = {
   wide: { flat: [8, 3], side: [4, 5] },
   portrait: { flat: [8, 2], side: [3, 5] },
+  tight: { flat: [19, 1], side: [6, 3] },
   landscape: { flat: [10, 2], side: [5, 4] },
 };

@@ -239,6 +239,7 @@ export const zh: Translation<typeof en> = {
   endingBy_resignation: "{name}已认输",
   othersWon: "{names}获胜",
   lastHandDrawn: "最后一局协议和局",
+  lastGame: "最后一局 · {result}",
   youSubject: "你",
   finalView: "最终局面",
   ratingChange: "等级分 {rating}（本场 {change}）",

@@ -28,6 +28,7 @@ export const en = {
   bannedIndefinitely: "A moderator has banned you indefinitely.",
   doorSays: "Play Sichuan mahjong online with friends, other players or bots.",
   doorSaysAny: "Play online with friends, other players or bots.",
+  nameOfAccount: "That name is taken. Choose another, or log in if it is yours.",
   nameRefused: "That name is taken or not allowed. Choose another, or log in.",
   sitDown: "Play as guest",
   sittingDown: "Please wait…",

@@ -132,6 +132,7 @@ test("nothing shows a failure except through explain", () => {
     "../clip/store.ts: err.message",
     "../clip/store.ts: Code[code as keyof typeof Code]",
     "../matches/list.svelte.ts: this.error", // clears it
+    "../door/refusal.ts: detail", // only chooses between two of the page's own texts
   ];
   expect(found.filter((use) => !harmless.includes(use))).toEqual([]);
 });

@@ -29,6 +29,7 @@ export const zh: Translation<typeof en> = {
   bannedIndefinitely: "你已被管理员永久封禁。",
   doorSays: "在线四川麻将，与好友、其他玩家或机器人对局。",
   doorSaysAny: "与好友、其他玩家或机器人在线对局。",
+  nameOfAccount: "该昵称已被注册，请换一个；如果是你的账号，请登录。",
   nameRefused: "该昵称已被注册或不可用，请换一个或登录。",
   sitDown: "游客登录",
   sittingDown: "请稍候…",

@@ -4,8 +4,9 @@
   import type { Client } from "../../net/client";
   import { TalkReplySchema, TalkRequestSchema, type ChatLine } from "../../proto/people";
   import { checkLength } from "../people/length";
+  import Outgoing from "../people/Outgoing.svelte";
   import { peopleOf } from "../people/people.svelte";
-  import { playerName, t as common } from "../texts";
+  import { playerName } from "../texts";
   import { toast } from "../toasts.svelte";
   import { t } from "./words";
 
@@ -29,9 +30,10 @@
       return false;
     }
   }
+  let field: HTMLElement;
   let log: HTMLElement;
   $effect(() => {
-    if (seen.length > 0 || draft.sending) log.scrollTop = log.scrollHeight;
+    if (seen.length + draft.sending.length + draft.unsent.length > 0) log.scrollTop = log.scrollHeight;
   });
 </script>
 
@@ -42,11 +44,11 @@
     {:else}
       <p class="quiet">{t(plays ? "ownTable" : "quiet")}</p>
     {/each}
-    {#if draft.sending}<p class="quiet"><b>{common("sending")}</b> {draft.sending}</p>{/if}
+    <Outgoing {draft} deliver={say} done={() => field.focus()} />
   </div>
   <form onsubmit={(e) => (e.preventDefault(), void draft.send(say))}>
-    <input class="field" disabled={plays} autocomplete="off" aria-label={t("saySomething")} placeholder={t("saySomething")} bind:value={draft.text} {@attach (input) => checkLength(input, draft.text)} />
-    <button class="button" disabled={!!draft.sending || draft.text.trim() === ""}>{t("send")}</button>
+    <input class="field" bind:this={field} disabled={plays} autocomplete="off" aria-label={t("saySomething")} placeholder={t("saySomething")} bind:value={draft.text} {@attach (input) => checkLength(input, draft.text)} />
+    <button class="button" disabled={draft.text.trim() === ""}>{t("send")}</button>
   </form>
 </section>
 
