@@ -1,0 +1,1 @@
+import{Ln as e,On as t,Rn as n,cn as r,in as i,on as a,xn as o}from"./index-Bv_CFYPB.js";var s=r(`<p data-help="" dir="auto" class="svelte-1v1m9g7"> </p>`);function c(r,c){n(c,!0);var l=s(),u=t(l,!0);o(e=>{i(u,e),l.dir=l.dir},[()=>c.text.trim()]),a(r,l),e()}export{c as t};

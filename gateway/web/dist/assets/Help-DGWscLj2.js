@@ -1,1 +1,0 @@
-import{Dn as e,In as t,Ln as n,an as r,bn as i,rn as a,sn as o}from"./index-DdyH2Ah4.js";var s=o(`<p data-help="" dir="auto" class="svelte-1v1m9g7"> </p>`);function c(o,c){n(c,!0);var l=s(),u=e(l,!0);i(e=>{a(u,e),l.dir=l.dir},[()=>c.text.trim()]),r(o,l),t()}export{c as t};

@@ -1,0 +1,1 @@
+import{Ln as e,On as t,Q as c,Rn as r,cn as i,in as a,on as o,xn as s}from"./index-Bv_CFYPB.js";import{n}from"./words-Dw-AGsnW.js";var l=i(`<p class="card soon svelte-111h369" role="status"> </p>`);function u(i,u){r(u,!0);var d=l(),f=t(d,!0);s(e=>a(f,e),[()=>u.starts>Date.now()?n(`maintenanceAt`,{time:c(u.starts)}):n(`maintenanceNow`)]),o(i,d),e()}export{u as default};

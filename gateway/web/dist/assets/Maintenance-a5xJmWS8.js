@@ -1,1 +1,0 @@
-import{Dn as e,In as t,Ln as c,Z as r,an as i,bn as a,rn as o,sn as s}from"./index-DdyH2Ah4.js";import{n}from"./words-BTaNUnQh.js";var l=s(`<p class="card soon svelte-111h369" role="status"> </p>`);function u(s,u){c(u,!0);var d=l(),f=e(d,!0);a(e=>o(f,e),[()=>u.starts>Date.now()?n(`maintenanceAt`,{time:r(u.starts)}):n(`maintenanceNow`)]),i(s,d),t()}export{u as default};

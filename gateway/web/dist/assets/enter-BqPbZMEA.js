@@ -1,0 +1,1 @@
+import{c as e,xt as t}from"./index-Bv_CFYPB.js";async function n(n,r,i=!1){let a=n.state.table?.id;n.state.joining&&await n.cancel();let o=await n.room(`enter`,{code:r,listed:i});return o===t.OK&&n.state.table?.id===a&&await e(n),o}export{n as t};

@@ -1,1 +1,0 @@
-import{bt as e,c as t}from"./index-DdyH2Ah4.js";async function n(n,r,i=!1){let a=n.state.table?.id;n.state.joining&&await n.cancel();let o=await n.room(`enter`,{code:r,listed:i});return o===e.OK&&n.state.table?.id===a&&await t(n),o}export{n as t};

@@ -1,0 +1,1 @@
+export{r as judge}from"./Replay-TBVfn_tK.js";

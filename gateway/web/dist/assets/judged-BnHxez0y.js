@@ -1,1 +1,0 @@
-export{r as judge}from"./Replay-Bb0pO_oL.js";

@@ -1,1 +1,0 @@
-import{o as e}from"./people.svelte-CNqT5kOg.js";var t=200,n=800;function r(r,i){r.setCustomValidity(!([...i].length>n)&&(!Intl.Segmenter||[...new Intl.Segmenter().segment(i)].length<=t)?``:e(`tooLong`))}export{r as t};

@@ -1,0 +1,1 @@
+import{an as e}from"./index-Bv_CFYPB.js";var t=class{#e;#t;constructor(t,n){this.#e=t,this.#t=e(n)}get current(){return this.#t(),this.#e()}};export{t};

@@ -1,1 +1,0 @@
-import{in as e}from"./index-DdyH2Ah4.js";var t=class{#e;#t;constructor(t,n){this.#e=t,this.#t=e(n)}get current(){return this.#t(),this.#e()}};export{t};

@@ -1,0 +1,1 @@
+import{An as e}from"./index-Bv_CFYPB.js";var t=e({});function n(e,n,r){let i=`${n}/${r}`;try{return t[e]===i||localStorage.getItem(`teahouse.seen.${e}`)===i}catch{return!1}}function r(e,n,r){let i=`${n}/${r}`;t[e]=i;try{localStorage.setItem(`teahouse.seen.${e}`,i)}catch{}}export{n,r as t};
