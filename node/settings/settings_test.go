@@ -521,3 +521,13 @@ func TestMapWithoutValuesIsNoError(t *testing.T) {
 	must(t, flag{Flag: flags.Lookup("keep")}.set(nil))
 	same(t, "the map, to which a flag can only add", flags.Lookup("keep").Value.String(), "[chat=3]")
 }
+
+func TestLostCopyReturnsWithoutAChange(t *testing.T) {
+	simulate(t, func(t *testing.T, c *cluster) {
+		c.found("--delay=5s")
+		time.Sleep(2 * copyEvery)
+		c.do(func() { c.saved = nil })
+		time.Sleep(recheckAfter + copyEvery)
+		c.do(func() { same(t, "the database has a copy", len(c.saved) > 0, true) })
+	})
+}
