@@ -8396,7 +8396,7 @@ const file_pkg_cluster_link_linkpb_cluster_proto_rawDesc = "" +
 	"\fobject_space\x18\x04 \x01(\x04R\vobjectSpace\x1a>\n" +
 	"\x10MatchMemoryEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\rR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x01R\x05value:\x028\x01\"\x8e\x02\n" +
+	"\x05value\x18\x02 \x01(\x01R\x05value:\x028\x01\"\xa8\x02\n" +
 	"\bResource\x12\x12\n" +
 	"\x04game\x18\x01 \x01(\tR\x04game\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x12\n" +
@@ -8408,7 +8408,8 @@ const file_pkg_cluster_link_linkpb_cluster_proto_rawDesc = "" +
 	" \x03(\v2\x1a.teahouse.link.v1.TableUseR\x06tables\x12\x12\n" +
 	"\x04each\x18\v \x01(\x01R\x04each\x12\x18\n" +
 	"\aworkers\x18\f \x01(\rR\aworkersB\t\n" +
-	"\a_latestJ\x04\b\x04\x10\a\"\x84\x01\n" +
+	"\a_latestJ\x04\b\x04\x10\aR\x04rateR\x06shardsR\n" +
+	"incidental\"\x84\x01\n" +
 	"\bTableUse\x12\x14\n" +
 	"\x05table\x18\x01 \x01(\x06R\x05table\x12\x12\n" +
 	"\x04busy\x18\x02 \x01(\x02R\x04busy\x12\x14\n" +
