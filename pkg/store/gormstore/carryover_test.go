@@ -31,6 +31,17 @@ func testCarryover(t *testing.T, dsn string) {
 	must(t, s.Carryover.SaveCarryover(ctx, gormstore.Carryover{Level: 13, Revoked: map[string]int64{"a1": 200}}))
 	want("revocations add up", gormstore.Carryover{Level: 13, Revoked: map[string]int64{longest: 100, "a1": 200}})
 
+	wantSettings := func(want string) {
+		t.Helper()
+		if got, err := s.Carryover.Settings(ctx); string(got) != want || err != nil {
+			t.Errorf("the settings are %q, %v; want %q", got, err, want)
+		}
+	}
+	wantSettings("")
+	must(t, s.Carryover.SaveSettings(ctx, []byte("earlier")))
+	must(t, s.Carryover.SaveSettings(ctx, []byte("later")))
+	defer wantSettings("later") // the rows below neither include nor change them
+
 	row := func(kind int, id int64, data ...byte) gormstore.Carried {
 		return gormstore.Carried{CarriedKey: gormstore.CarriedKey{Kind: kind, ID: id}, Data: data}
 	}

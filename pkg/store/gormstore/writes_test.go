@@ -65,6 +65,8 @@ func writes() []call {
 			return gormstore.Attestation{Node: "node", Beacon: now.UnixMilli(), Stamp: gormstore.Stamp{Disk: "disk", Ms: e.Stamps["disk"] + 1}}
 		}},
 		{"SaveCarryover", gormstore.Carryover{Level: 16}},
+		{"SaveSettings", []byte("settings")},
+		{"SaveJoinToken", gormstore.JoinToken{Digest: "digest", Role: "node", CreatedMs: 1, ExpiresMs: 2, RevokedMs: 3}},
 		{"ChangeCarried", 0, []gormstore.Carried{{CarriedKey: gormstore.CarriedKey{Kind: 1}, Data: []byte("s")}, {CarriedKey: gormstore.CarriedKey{Kind: 2}}}},
 		{"Note", []store.Deed{{Nonce: 1, Cluster: "c", At: now, Who: "op"}}},
 
