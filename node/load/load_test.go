@@ -218,7 +218,8 @@ func TestBusyNodeIsRelieved(t *testing.T) {
 	inRig(t, func(t *testing.T, r *rig) {
 		relieve := func() placement.Step { return r.Relieve(t.Context(), r.cluster, 1, true) }
 		r.after(30, func() { r.busy[1], r.busy[2], r.impaired, r.refuses = 0.4, 0.4, "b", true })
-		if relieve().Empty() || relieve().Empty() {
+		refused, again := relieve(), relieve()
+		if refused.Empty() || again.Empty() {
 			t.Error("a move that the log has refused is not tried again")
 		}
 		r.after(1, func() { r.refuses = false })

@@ -179,7 +179,7 @@ func TestSecretOfAnotherServerWaitsForTheRestart(t *testing.T) {
 		same(t, "after the restart", b.content("hook-secret")+b.content("db")+b.problems(), "new secret"+moved)
 
 		c.set("words")
-		b = c.start("b")
+		c.start("b")
 		c.set("words=" + c.file("w3", "kale"))
 		flags := declare()
 		must(t, Apply(c.data("b"), flags))

@@ -66,7 +66,7 @@ func ParseToken(text string) (Token, error) {
 	case strings.HasPrefix(text, "teahouse-"):
 		return Token{}, errors.New("the join token is incomplete, or other text follows it; copy it again, as one line")
 	}
-	return Token{}, errors.New("this is not a join token, which is one line that begins with teahouse-node: or teahouse-gateway:")
+	return Token{}, errors.New("this is not a join token, which is one line that begins with teahouse-node or teahouse-gateway")
 }
 
 // ReadToken reads a token from a private file. The error wraps fs.ErrNotExist if the file is missing.
