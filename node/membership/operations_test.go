@@ -276,6 +276,7 @@ func TestSurplusShardIsAnnouncedOnlyIfThePlannerCanRetireIt(t *testing.T) {
 		for out, want := range map[*linkpb.NodesReply]string{
 			{Members: members}:                             "choosing the shards to retire",
 			{Members: members, Next: "opening shard 3"}:    "opening shard 3",
+			{Members: members, Slow: []string{"node-2"}}:   "choosing the shards to retire",
 			{Members: members, Hold: true}:                 "",
 			{Members: members, Silent: []string{"node-2"}}: "",
 		} {

@@ -10,7 +10,7 @@ import (
 
 // reportTransfers adds the progress of moving correspondence matches to out, whose other fields must already be set.
 func (o *operations) reportTransfers(out *linkpb.NodesReply, plan placement.Cluster) {
-	healthy := len(out.Silent)+len(out.Halted)+len(out.Slow)+len(out.Probation) == 0
+	healthy := len(out.Silent)+len(out.Halted)+len(out.Probation) == 0 // a slow disk alone does not stop the planner
 	switch left := o.coord.TransfersLeft(); {
 	case left > 0:
 		out.Transfers = describeTransfers(left)
