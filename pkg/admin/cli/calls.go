@@ -67,7 +67,11 @@ func degraded(n operator.Nodes) string {
 		}
 	}
 	if slices.ContainsFunc(n.Gateways, func(g operator.Gateway) bool { return gatewayTrouble(g) != "" }) {
-		all = append(all, "a gateway has a problem (see admin health)")
+		cause := "a gateway has a problem"
+		if i := slices.IndexFunc(n.Nodes, func(m operator.Node) bool { return m.Silent && !m.Stopped }); i >= 0 { // every gateway reports that
+			cause = n.Nodes[i].Name + " is unreachable"
+		}
+		all = append(all, cause+" (see admin health)")
 	}
 	if n.LostZones != "" {
 		all = append(all, "the cluster "+n.LostZones)

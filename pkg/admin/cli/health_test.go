@@ -100,3 +100,15 @@ func TestMembersAndGatewaysShowTheirTrouble(t *testing.T) {
 		t.Errorf("--wait waits for %q, or a lost gateway counts as taking clients", n.Missing())
 	}
 }
+
+func TestMembersBlamesADeadNodeAndNotTheGatewaysThatMissIt(t *testing.T) {
+	for stopped, want := range map[bool]string{false: "b is unreachable (see admin health)", true: "a gateway has a problem (see admin health)"} {
+		n := operator.Nodes{
+			Nodes:    []operator.Node{{Name: "a"}, {Name: "b", Silent: true, Stopped: stopped}},
+			Gateways: []operator.Gateway{{Name: "g", Reported: true, Problems: "has no link to b"}},
+		}
+		if got := degraded(n); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
