@@ -131,8 +131,8 @@ func (a *autoscaler) step(ctx context.Context) error {
 	return err
 }
 
-// adjust stops the newest node if too many run, and returns how many are missing. It removes a node that it has stopped once the
-// cluster has forgotten that.
+// adjust stops the newest node that its zone can spare if too many run, and returns how many are missing. It removes a node that
+// it has stopped once the cluster has forgotten that.
 func (a *autoscaler) adjust(now operator.Nodes, at time.Time) (missing int) {
 	nodes := a.ofRole(roleNode)
 	a.mu.Lock()
@@ -176,6 +176,11 @@ func (a *autoscaler) adjust(now operator.Nodes, at time.Time) (missing int) {
 		return target - running
 	case running > target && expected == 0 && !stopping:
 		newest := serve[len(serve)-1]
+		for _, c := range serve {
+			if member, _ := now.Find(c.name); member.ZoneRisk == "" {
+				newest = c
+			}
+		}
 		if newest.signal(syscall.SIGTERM) == nil { // otherwise it has just died
 			a.stopped[newest.run] = true
 			a.say("%d to %d nodes, stopping %s: %s", running, running-1, newest.name, limits.explain(wanted))

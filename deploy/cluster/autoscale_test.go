@@ -137,6 +137,18 @@ func autoscaled(t *testing.T, limits Range) (fake, *Client) {
 	return f, c
 }
 
+func TestAutoscalerKeepsAZonesLastNode(t *testing.T) {
+	t.Parallel()
+	f, _ := autoscaled(t, Range{3, 5})
+	if _, err := f.Add(t.Context(), 1, "c"); err != nil {
+		t.Fatal(err)
+	}
+	now := operator.Nodes{Wanted: &operator.Wanted{Count: 3}, Nodes: []operator.Node{{Name: "node-4", ZoneRisk: "it is the last of zone c"}}}
+	newAutoscaler(f.Supervisor).adjust(now, time.Now())
+	f.is("node-3", down)
+	f.is("node-4", serving)
+}
+
 func TestRolloutPausesTheAutoscaler(t *testing.T) {
 	t.Parallel()
 	f, c := autoscaled(t, Range{3, 5})
@@ -224,7 +236,8 @@ func TestRolloutOmitsFormerMembers(t *testing.T) {
 	}}
 	members := []host.MemberStatus{{Node: "running"}, {Node: "crashed"}, {Node: "stopped", Spared: true}}
 	var names []string
-	for _, p := range state.withoutSpared(map[string]host.Status{"running": {Members: members}}).Processes {
+	statuses := map[string]host.Status{"running": {Members: members}}
+	for _, p := range state.withoutDown(func(name string) bool { return spared(name, statuses) }).Processes {
 		names = append(names, p.Name)
 	}
 	if got := strings.Join(names, " "); got != "running crashed joining gateway" {

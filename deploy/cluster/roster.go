@@ -71,8 +71,8 @@ func readRoster(data string, wanted int) (roster, error) {
 		r = newRoster(had)
 	}
 	if had := len(r.Nodes); wanted != 0 && wanted != had {
-		return r, fmt.Errorf("%s holds a cluster of %d nodes, not %d: start it with that number or without --nodes, then resize it with: %s scale %d",
-			data, had, wanted, invocation.Local(), wanted)
+		return r, fmt.Errorf("%s holds a cluster of %d nodes, not %d: start it with that number or without --nodes; "+
+			"unless it autoscales, then resize it with: %s scale %d", data, had, wanted, invocation.Local(), wanted)
 	}
 	return r, nil
 }

@@ -134,14 +134,28 @@ func (c *Client) fixSize(ctx context.Context, say func(string)) (State, error) {
 	if err != nil {
 		return state, err
 	}
-	return state.withoutSpared(state.Statuses(ctx)), nil
+	statuses, replaced := state.Statuses(ctx), state.replaced(ctx)
+	return state.withoutDown(func(name string) bool { return spared(name, statuses) || slices.Contains(replaced, name) }), nil
 }
 
-// withoutSpared omits the nodes that are down and that the cluster does without.
-func (s State) withoutSpared(statuses map[string]host.Status) State {
-	s.Processes = slices.DeleteFunc(slices.Clone(s.Processes), func(p Process) bool {
-		return p.Role == roleNode && p.PID == 0 && spared(p.Name, statuses)
-	})
+// replaced returns the unreachable members that no group needs. A broken cluster must remain upgradable, so one that does not answer has none.
+func (s State) replaced(ctx context.Context) (names []string) {
+	links, err := s.Operator()
+	if err != nil || len(s.Statuses(ctx)) == 0 {
+		return nil
+	}
+	now, _ := links.Nodes(ctx, nil)
+	for _, m := range now.Nodes {
+		if m.Silent && m.Keeps == 0 && !m.Votes {
+			names = append(names, m.Name)
+		}
+	}
+	return names
+}
+
+// withoutDown omits the nodes that are down and for which omit is true.
+func (s State) withoutDown(omit func(name string) bool) State {
+	s.Processes = slices.DeleteFunc(slices.Clone(s.Processes), func(p Process) bool { return p.Role == roleNode && p.PID == 0 && omit(p.Name) })
 	return s
 }
 
@@ -272,8 +286,10 @@ func (s State) brokenNodes(ctx context.Context) map[string]string {
 // awaitRecovery waits until the cluster is healthy. It fails at once if one of nodes is broken.
 func (c *Client) awaitRecovery(ctx context.Context, nodes []string, say func(string)) error {
 	return c.awaitStep(ctx, recoverWithin, say, func(ctx context.Context, state State) (string, error) {
+		omitted := func(name string) bool { return !slices.Contains(nodes, name) }
+		state = state.withoutDown(omitted)
 		broken := state.brokenNodes(ctx)
-		maps.DeleteFunc(broken, func(name, _ string) bool { return !slices.Contains(nodes, name) })
+		maps.DeleteFunc(broken, func(name, _ string) bool { return omitted(name) })
 		if len(broken) > 0 {
 			return "", errors.New(strings.Join(slices.Sorted(maps.Values(broken)), "; "))
 		}

@@ -19,7 +19,7 @@ It restarts nothing if a script does not start.
 It stops with an error at the first node that does not become healthy, and fails if the release pauses a correspondence match.
 To roll back, run it with the previous binary or script; a binary must support the cluster level.
 If the release lacks the game version of a live table, it waits up to an hour for that table. With one node, it refuses instead.
-With --autoscale, the number of nodes stays the same meanwhile, and former members stay down.
+With --autoscale, the number of nodes stays the same meanwhile, and nodes that have left or been replaced stay down.
 The registry, Redis and the database are not restarted.`,
 		Example: "  " + invocation.Local() + " upgrade --binary /path/to/new/teahouse-local",
 		RunE: func(cmd *cobra.Command, _ []string) error {

@@ -247,3 +247,25 @@ func TestUpgradeUnderAutoscaling(t *testing.T) {
 	}
 	eventually(t, "node-4 to stop", func() bool { return !runs("node-4") })
 }
+
+// The rollout must not start a crashed node whose successor runs, because the cluster would then exceed its range.
+func TestUpgradeLeavesAReplacedNodeDown(t *testing.T) {
+	slow(t)
+	t.Parallel()
+	c := start(t, cluster.Config{Autoscale: cluster.Range{Min: 3, Max: 3}})
+	must(t, c.Kill(t.Context(), "node-2", syscall.SIGKILL))
+	state, err := c.State(t.Context())
+	must(t, err)
+	links, err := state.Operator()
+	must(t, err)
+	eventually(t, "node-4 to replace node-2", func() bool {
+		now, err := links.Nodes(t.Context(), nil)
+		dead, member := now.Find("node-2")
+		return err == nil && member && dead.Keeps == 0 && !dead.Votes && now.AtRest()
+	})
+	var said strings.Builder
+	must(t, c.Upgrade(t.Context(), "", func(what string) { said.WriteString(what + "\n") }))
+	if strings.Contains(said.String(), "node-2 restarted") || !strings.Contains(said.String(), "node-4 restarted") {
+		t.Error(said.String())
+	}
+}
