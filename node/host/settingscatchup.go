@@ -84,7 +84,7 @@ func (s *startup) askForSettings(ctx context.Context) error {
 }
 
 // readSettingsCopy compares the node's settings with the database's copy. A restored cluster takes them from there. In a running
-// cluster they come only from other nodes, so that whoever can write the database cannot reconfigure the nodes.
+// cluster they come only from other nodes, so that write access to the database cannot reconfigure the nodes.
 func (s *startup) readSettingsCopy(ctx context.Context) error {
 	settings := s.node.settings
 	saved, err := awaitDatabase(ctx, s.log, func() ([]byte, error) { return s.store.Carryover.Settings(ctx) })

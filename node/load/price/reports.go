@@ -139,7 +139,7 @@ func (p *Pool) countPlaying(now time.Time, f Facts) map[ledger.Kind]int {
 	return playing
 }
 
-// compareNodes sets each node's cost, relative to the mean of all moves. The shards' work then adds up to the nodes' load, whoever
+// compareNodes sets each node's cost, relative to the mean of all moves. The shards' work then adds up to the nodes' load, whichever node
 // leads them, so that a price keeps its meaning. The fewer moves a node has served, the more it counts as typical.
 func (p *Pool) compareNodes(f Facts) {
 	tables := make(map[string]int) // by leader

@@ -8,7 +8,7 @@ import (
 	"gorm.io/gorm"
 )
 
-// settingsKey is the row of the table carryover with the cluster's settings. It precedes the rows that Carried lists, so whoever saves
+// settingsKey is the row of the table carryover with the cluster's settings. It precedes the rows that Carried lists, so saving
 // those leaves it alone.
 var settingsKey = CarriedKey{}
 
